@@ -86,14 +86,14 @@ class GhostCell {
 
   // Moves `value` in, and returns the old value by a move. Takes the token as borrow_mut does.
   template <class Anything>
-  T replace(T, Anything&&) const {
+  T replace(T value, Anything&&) const {
     not_implemented("1g", "put a new value in and give the old one back");
   }
 
   // Exchanges the values of two cells of one brand, by moves; a cell may be swapped with itself.
   // Takes the token as borrow_mut does.
   template <class Anything>
-  void swap(const GhostCell&, Anything&&) const {
+  void swap(const GhostCell& other, Anything&&) const {
     not_implemented("1g", "exchange the values of two cells");
   }
 

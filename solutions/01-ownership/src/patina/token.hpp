@@ -122,7 +122,7 @@ class GhostCell {
   // Moves `value` in, and returns the old value by a move. Takes the token as borrow_mut does.
   // BEGIN SOLUTION(1g)
   // STUB: template <class Anything>
-  // STUB: T replace(T, Anything&&) const {
+  // STUB: T replace(T value, Anything&&) const {
   // STUB:   not_implemented("1g", "put a new value in and give the old one back");
   // STUB: }
   T replace(T value, Token<Brand>& token) const {
@@ -134,7 +134,7 @@ class GhostCell {
   // Takes the token as borrow_mut does.
   // BEGIN SOLUTION(1g)
   // STUB: template <class Anything>
-  // STUB: void swap(const GhostCell&, Anything&&) const {
+  // STUB: void swap(const GhostCell& other, Anything&&) const {
   // STUB:   not_implemented("1g", "exchange the values of two cells");
   // STUB: }
   void swap(const GhostCell& other, Token<Brand>& token) const {

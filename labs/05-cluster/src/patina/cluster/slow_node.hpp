@@ -45,6 +45,7 @@
 #include <patina/cluster/watched_node.hpp>
 
 #include <algorithm>
+#include <cmath>
 #include <cstdint>
 #include <cstdlib>
 #include <map>
