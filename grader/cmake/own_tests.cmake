@@ -10,7 +10,7 @@
 #   raft_tests      the rest of lab 03
 #   engines_tests   lab 04
 #   asio_tests      lab 02's adaptor for asio
-#   locks_tests     the reference solutions of 2c and 2g: the behaviour that the graded tests do not check
+#   locks_tests     what the reference solution of 2g does beyond its contract
 #   resp_net_tests  the network side of lab 05's server: RESP, TCP and TLS, HTTP, and observability
 #   campaign_tests  a simulated cluster under faults: the only test of the server that a plain ./test runs
 #   cluster_tests   campaign_tests, and the rest of lab 05

@@ -18,10 +18,17 @@ from course_files import ROOT, TASKS, commands_of
 from releases import LATEST, RELEASES, commit_of
 
 SEND = "labs/01-ownership/src/patina/send.hpp"
-# The reference of 0.1.0 broke its own contracts: it repeated a missed tick (2h), lost an item if a comparison threw
-# (2i), and still counted a removed replica (5h). These tests find those bugs, which 0.2.0 fixed. A released reference
-# must pass all of today's other tests.
-KNOWN_BUGS = {"0.1.0": {"2h.23", "2h.29", "2i.13", "2i.19", "5h.24", "5h.27"}}
+# The starters whose code has changed since the latest release. Only for these may an update ask the learner to compare.
+CHANGED_STARTERS = {"labs/01-ownership/src/patina/token.hpp", "labs/05-cluster/src/patina/cluster/slow_node.hpp"}
+# Some references broke their own contracts, and these tests find those bugs. A released reference must pass all of
+# today's other tests.
+KNOWN_BUGS = {
+    # It repeated a missed tick (2h), lost an item if a comparison threw (2i), and still counted a removed replica (5h).
+    "0.1.0": {"2h.23", "2h.29", "2i.13", "2i.19", "5h.24", "5h.27"},
+    # A channel's length could exceed its capacity (2c), the only voter left reads waiting (3e), a conflict came with
+    # blockers (4c), and a resent Prewrite kept its old ttl (4e).
+    "0.3.0": {"2c.41", "3e.60", "3e.61", "4c.36", "4e.68"},
+}
 FOLLOWING = dict(zip(RELEASES.values(), [*list(RELEASES.values())[1:], "HEAD"]))
 
 
@@ -160,7 +167,7 @@ def test_an_old_clone_by_update_alone(clone, release, grade):
     said = grade("update", course=clone.folder, merged=True).stdout
     clone.check(said)
     if release == RELEASES[LATEST]:
-        assert "diff -u labs/" not in said, "finished work has a conflict"
+        assert set(re.findall(r"diff -u (labs/\S+)", said)) <= CHANGED_STARTERS, "finished work has a conflict"
         assert [file for file in clone.work if "// To do:" in clone.read(file)] == []
 
 

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tests of guarantees that the reference solutions of 2c and 2g give, but that no graded test
-// requires. These tests have no points, because the references of earlier releases fail them.
+// Tests of what the reference solution of 2g does beyond its contract. The contract lets a reader
+// slip in between two writers, and does not bound the search for a cycle, so these give no points.
 #include <testkit/explore.hpp>
 
-#include <patina/channel.hpp>
 #include <patina/lock_order.hpp>
 #include <patina/raw_rwlock.hpp>
 #include <patina/rt/thread.hpp>
@@ -88,26 +87,6 @@ TEST_CASE("No reader passes a waiting writer when another writer gives up") {
   CHECK(failure_of(body) == "no failure");
 }
 
-TEST_CASE("Writers that have waited, and then downgrade or give up, leave no note behind") {
-  const auto body = [] {
-    RawRwLock lock;
-    const auto write = [&] {
-      if (!lock.lock_write_until(patina::rt::clock::now() + 1s)) return;
-      lock.downgrade();
-      lock.unlock_read();
-    };
-    lock.lock_read();
-    patina::rt::thread one(write), two(write);
-    lock.unlock_read();
-    lock.lock_read();
-    lock.unlock_read();
-    one.join();
-    two.join();
-    check(lock.try_lock_read(), "a reader comes in");
-  };
-  CHECK(failure_of(body) == "no failure");
-}
-
 // These locks are joined by about 2^62 paths, so a search that follows every path would never end.
 TEST_CASE("The search for a cycle ends although 64 locks are held together") {
   patina::LockOrder order;
@@ -126,18 +105,4 @@ TEST_CASE("The search for a cycle ends although 64 locks are held together") {
   REQUIRE_FALSE(order.acquire(stripes.back()).has_value());
   CHECK(order.acquire(table).has_value());
   order.release(stripes.back());
-}
-
-TEST_CASE("A channel's length is never more than its capacity") {
-  const auto body = [] {
-    const auto channel = patina::bounded<int>(1);
-    check(channel.sender.try_send(1).has_value(), "there is room for one");
-    patina::rt::thread user([&] {
-      check(channel.receiver.try_recv().has_value(), "the message is there");
-      check(channel.sender.try_send(2).has_value(), "there is room again");
-    });
-    check(channel.sender.len() <= 1, "the length is 0 or 1");
-    user.join();
-  };
-  CHECK(failure_of(body) == "no failure");
 }

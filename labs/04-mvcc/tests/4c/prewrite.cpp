@@ -133,3 +133,11 @@ TEST_CASE("4c.29 Every lock names the transaction's primary key, whichever reque
   CHECK(prewrite(table, request({"a"})) == Prewrite::Answer{});
   for (const std::string key : {"a", "b", "c"}) CHECK(lock_on(*table.view(), key)->primary == "a");
 }
+
+TEST_CASE("4c.36 A prewrite that reports a conflict names no blockers", "[4c.36]") {
+  Table table("a lock put 10 x; b put 22@24 y; c lock put 30 z");
+  step("prewrite a, b and c: a and c are locked, and b was committed after the start");
+  const Prewrite::Answer answer = prewrite(table, request({"a", "b", "c"}));
+  CHECK(answer.conflict.has_value());
+  CHECK(answer.blockers.empty());
+}

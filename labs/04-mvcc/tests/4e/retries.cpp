@@ -115,3 +115,23 @@ TEST_CASE("4e.67 A scan with a small limit does not read its whole range", "[4e.
     CHECK(world.run(reader.scan(Range("", {}, 10, is_backward))).value().size() == 10);
   CHECK(world.wire.count<Scan>() <= 2);
 }
+
+TEST_CASE("4e.68 A Prewrite that is sent again does not arrive with an expired ttl", "[4e.68]") {
+  RetryWorld world;
+  TransactionOptions options;
+  options.ttl = 300ms;
+  auto writer = world.run(subject::Transaction::begin(world.wire, options)).value();
+  writer.put("a", "1");
+  step("commit with a ttl of 300 ms; every Prewrite of the first second is lost");
+  std::chrono::milliseconds ttl_left = 0ms;  // in the Prewrite that arrives
+  world.wire.on_request = [&](const Request& request, int) {
+    const auto* const prewrite = std::get_if<Prewrite>(&request);
+    if (prewrite == nullptr) return Wire::arrives;
+    ttl_left = std::chrono::milliseconds(prewrite->ttl_ms) - world.now();
+    return world.now() < 1s ? Wire::lose_request : Wire::arrives;
+  };
+  const TransactionOutcome outcome = world.run(writer.commit());
+  CHECK(outcome.kind == TransactionOutcome::committed);
+  step("the ttl counts from the transaction's start, so the last Prewrite needs a new one");
+  CHECK(ttl_left.count() > 0);
+}

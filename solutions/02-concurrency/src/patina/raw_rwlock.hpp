@@ -16,7 +16,8 @@
 //     before;
 //   - a waiting writer keeps new readers out, so it gets the lock when the current readers have
 //     left. So a thread that already reads must not ask to read again: it would wait for the
-//     writer, and the writer for it;
+//     writer, and the writer for it. A reader may still slip past a waiting writer at the moment
+//     when another writer leaves or gives up;
 //   - a thread that gives up waiting leaves no trace, and the threads that it kept out come in;
 //   - once unlock has let others in, it no longer reads or writes the lock;
 //   - the order in which waiting threads come in is not defined.

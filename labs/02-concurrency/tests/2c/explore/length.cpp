@@ -22,3 +22,17 @@ TEST_CASE("2c.39 len never counts a receive without its send", "[2c.39]") {
     user.join();
   });
 }
+
+TEST_CASE("2c.41 len is never more than the capacity", "[2c.41]") {
+  step("ask for the length while another thread receives the only message and sends the next");
+  explore::explore({.executions_max = 3000}, [] {
+    const auto channel = patina::bounded<int>(1);
+    check(channel.sender.try_send(1).has_value(), "there is room for one");
+    patina::rt::thread user([&] {
+      check(channel.receiver.try_recv().has_value(), "the message is there");
+      check(channel.sender.try_send(2).has_value(), "there is room again");
+    });
+    check(channel.sender.len() <= 1, "the length is 0 or 1");
+    user.join();
+  });
+}

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2g under the explorer: a timed wait keeps its deadline when it is woken and has to wait again.
+// 2g under the explorer: a timed wait keeps its deadline when it is woken and has to wait again,
+// and leaves no trace.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 #include <testkit/explore/timed_wait.hpp>
@@ -74,5 +75,28 @@ TEST_CASE("2g.35 A timed reader or writer keeps its deadline if woken in vain, a
     lock.unlock_read();
     check(lock.try_lock_write(), "a writer comes in when all have left");
     lock.unlock_write();
+  });
+}
+
+TEST_CASE("2g.41 Writers that have waited, and then downgrade or give up, leave no trace",
+          "[2g.41]") {
+  step("two writers wait for a reader; each gives up at its deadline, or downgrades and leaves");
+  explore::explore({.executions_max = 3000}, [] {
+    patina::RawRwLock lock;
+    const auto write = [&] {
+      if (!lock.lock_write_until(in_a_second())) return;
+      lock.downgrade();
+      lock.unlock_read();
+    };
+    lock.lock_read();
+    patina::rt::thread one(write);
+    patina::rt::thread two(write);
+    lock.unlock_read();
+    lock.lock_read();
+    lock.unlock_read();
+    one.join();
+    two.join();
+    check(lock.try_lock_read(), "a reader comes in once the writers have gone");
+    lock.unlock_read();
   });
 }

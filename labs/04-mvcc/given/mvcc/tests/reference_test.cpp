@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Tests extra guarantees that the reference solution gives. These tests are worth no points,
-// because earlier releases did not have these guarantees.
+// Tests that the reference solution of 4j renews its patience with each page. The contract
+// recommends this without demanding it, so the test gives no points.
 #include <patina/mvcc/collect_garbage.hpp>
 #include <testkit/mvcc/mvcc_world.hpp>
-#include <testkit/mvcc/subject.hpp>
 
 #include <catch2/catch.hpp>
 
@@ -29,37 +28,6 @@ TEST_CASE("reference: a collection survives a lost request on each page, however
   const auto removed = world.run(collect_garbage(world.wire, world.store.timestamp_now(), 1500ms));
   REQUIRE(removed.has_value());
   CHECK(*removed == rows.mutations.size());
-}
-
-TEST_CASE("reference: a Prewrite that is sent again carries a fresh time to live") {
-  MvccWorld world;
-  auto transaction = world.run(testkit::subject::Transaction::begin(world.wire)).value();
-  transaction.put("a", "1");
-  world.wire.delay = 2s;
-  world.wire.on_request = [&](const Request& request, int) {
-    const auto* const sent = std::get_if<Prewrite>(&request);
-    if (sent == nullptr) return Wire::arrives;
-    const auto fresh_ttl = world.now() + TransactionOptions().ttl;
-    CHECK(sent->ttl_ms == static_cast<std::uint64_t>(fresh_ttl.count()));
-    return world.wire.count<Prewrite>() < 2 ? Wire::lose_request : Wire::arrives;
-  };
-  world.run(transaction.commit());
-  CHECK(world.wire.count<Prewrite>() == 3);
-}
-
-TEST_CASE("reference: a Prewrite names no blockers beside a conflict") {
-  MvccWorld world;
-  Prewrite late{world.store.timestamp_now(), "a", {}, 1000, false};
-  for (const std::string key : {"a", "b", "c"}) {
-    const Mutation write{LockKind::put, key, "1"};
-    const bool commits = key == "b";
-    const Prewrite other{world.store.timestamp_now(), key, {write}, 1000, commits};
-    REQUIRE(world.store.execute_now(other).has_value());
-    late.mutations.push_back(write);
-  }
-  const Prewrite::Answer answer = world.run(ask(world.store, late)).value();
-  CHECK(answer.conflict.has_value());
-  CHECK(answer.blockers.empty());
 }
 
 }  // namespace reference_test

@@ -43,7 +43,9 @@ inline void on_round_heard(State& state) {
     for (const std::uint64_t context : reads.contexts)
       state.answered_reads.push_back({context, reads.index, false});
   }
+  const std::uint64_t before = state.round;
   detail::ask_unasked(state);
+  if (state.round != before) on_round_heard(state);
 }
 
 inline void request_read(State& state, std::uint64_t context) {
@@ -52,7 +54,6 @@ inline void request_read(State& state, std::uint64_t context) {
     return;
   }
   state.reads.rounds[0].contexts.push_back(context);
-  on_round_heard(state);
   on_round_heard(state);
 }
 

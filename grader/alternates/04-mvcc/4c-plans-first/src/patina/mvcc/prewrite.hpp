@@ -49,6 +49,7 @@ inline Prewrite::Answer answer_to(const Prewrite& request, const std::vector<Sta
     else if (lock && lock->start != request.start)
       answer.blockers.push_back({mutation->key, *lock});
   }
+  if (answer.conflict) answer.blockers.clear();
   return answer;
 }
 
