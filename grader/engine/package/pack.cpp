@@ -15,7 +15,10 @@ void pack(const fs::path& folder, const std::vector<std::string>& entries, const
   os::Command command;
   command.folder = folder;
   command.arguments = {"cmake", "-E", "tar", kind == Archive::tar_gz ? "czf" : "cf", archive};
-  if (kind == Archive::zip) command.arguments.emplace_back("--format=zip");
+  command.environment = {"LC_ALL=C.UTF-8"};  // otherwise CMake finds only names in ASCII
+  if (kind == Archive::undated_zip) command.environment.emplace_back("SOURCE_DATE_EPOCH=315619200");
+  if (kind == Archive::zip || kind == Archive::undated_zip)
+    command.arguments.emplace_back("--format=zip");
   command.arguments.emplace_back("--");
   command.arguments.insert(command.arguments.end(), entries.begin(), entries.end());
   const os::Completed done = os::run_process(command);

@@ -14,7 +14,8 @@
 
 namespace grader {
 
-enum class Archive { tar, tar_gz, zip };
+// In an undated zip all times are those of 1980, so that the same files give the same bytes.
+enum class Archive { tar, tar_gz, zip, undated_zip };
 
 void pack(const std::filesystem::path& folder, const std::vector<std::string>& entries,
           const std::filesystem::path& archive, Archive kind);
