@@ -3,6 +3,8 @@
 
 #include <testkit/channel.hpp>
 
+#include <patina/base/utf8.hpp>
+
 #include <unistd.h>
 
 #include <algorithm>
@@ -28,27 +30,11 @@ constexpr std::uint64_t run_limit_s_max = 10;
 std::uint64_t asked_run_limit_s = run_limit_s_max;
 std::string current_choices;
 
-// The size of the UTF-8 character that `text` begins with; 0: it begins with none.
-std::size_t character_size(std::string_view text) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  const unsigned char first = byte(0);
-  if (first < 0x80) return 1;
-  const std::size_t size = first < 0xc2 ? 0 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-  if (size == 0 || first > 0xf4 || text.size() < size) return 0;
-  for (std::size_t i = 1; i < size; ++i)
-    if ((byte(i) & 0xc0) != 0x80) return 0;
-  // Too long for what they say, halves of a pair, and numbers past the last character.
-  const unsigned char second = byte(1);
-  if ((first == 0xe0 && second < 0xa0) || (first == 0xed && second >= 0xa0)) return 0;
-  if ((first == 0xf0 && second < 0x90) || (first == 0xf4 && second >= 0x90)) return 0;
-  return size;
-}
-
 // Values under test are bytes of any kind, and a record is UTF-8: others are written as \xNN.
 void append_escaped(std::string& out, std::string_view text) {
   for (std::size_t size = 0; !text.empty(); text.remove_prefix(size)) {
     const auto byte = static_cast<unsigned char>(text[0]);
-    size = character_size(text);
+    size = patina::utf8::first_character(text).size;
     if (text[0] == '"' || text[0] == '\\') {
       out += '\\';
       out += text[0];

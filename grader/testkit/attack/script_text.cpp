@@ -3,6 +3,7 @@
 
 #include <testkit/attack/script_text.hpp>
 
+#include <patina/base/utf8.hpp>
 #include <patina/storage/text_lines.hpp>
 
 #include <optional>
@@ -16,9 +17,8 @@ namespace {
 // Returns the ASCII replacement for the three-byte UTF-8 character at the start of `text`, if that
 // is a special space, an invisible character or a full-width form.
 std::optional<std::string> ascii_for(std::string_view text) {
-  if (text.size() < 3 || (text[0] & 0xf0) != 0xe0) return std::nullopt;
-  if ((text[1] & 0xc0) != 0x80 || (text[2] & 0xc0) != 0x80) return std::nullopt;
-  const int point = (text[0] & 0x0f) << 12 | (text[1] & 0x3f) << 6 | (text[2] & 0x3f);
+  const auto [point, size] = patina::utf8::first_character(text);
+  if (size != 3) return std::nullopt;
   const bool is_space = (point >= 0x2000 && point <= 0x200a) || point == 0x202f || point == 0x3000;
   const bool is_invisible =
       (point >= 0x200b && point <= 0x200f) || point == 0x2060 || point == 0xfeff;
@@ -60,7 +60,6 @@ std::string plain_text(const std::string& bytes) {
   patina::storage::TextLines lines(input);
   std::string text;
   for (std::string line; lines.read(line); text += '\n') {
-    std::erase(line, '\0');  // a UTF-16 file without a byte order mark has zero bytes
     if (line.ends_with('\r')) line.pop_back();
     append_plain(text, line);
   }

@@ -26,7 +26,8 @@ constexpr std::size_t value_width_max = 16;
 
 std::string short_text(const std::string& value) {
   const std::string text = patina::shell::quoted(value);
-  return width_of(text) <= value_width_max ? text : std::to_string(value.size()) + " bytes";
+  if (character_count(text) <= value_width_max) return text;
+  return std::to_string(value.size()) + " bytes";
 }
 
 std::vector<std::string> all_keys(const patina::storage::View& view) {

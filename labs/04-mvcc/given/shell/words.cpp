@@ -3,6 +3,8 @@
 
 #include <patina/shell/words.hpp>
 
+#include <patina/base/utf8.hpp>
+
 namespace patina::shell {
 
 namespace detail {
@@ -30,19 +32,9 @@ std::optional<char> take_escape(std::string_view& text) {
 }
 
 std::size_t character_size(std::string_view text) {
-  const auto first = static_cast<std::uint8_t>(text[0]);
-  if (first < 0x80) return first >= 0x20 && first != 0x7f ? 1 : 0;
-  if (first < 0xc2 || first > 0xf4) return 0;
-  const std::size_t size = first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-  if (text.size() < size) return 0;
-  std::uint32_t code = first & (0x7fu >> size);
-  for (const char byte : text.substr(1, size - 1)) {
-    if ((byte & 0xc0) != 0x80) return 0;
-    code = code << 6 | (byte & 0x3fu);
-  }
-  constexpr std::uint32_t smallest[] = {0xa0, 0x800, 0x10000};  // below 0xa0: control characters
-  const bool is_half = code >= 0xd800 && code < 0xe000;         // a UTF-16 surrogate
-  return code >= smallest[size - 2] && !is_half && code <= 0x10ffff ? size : 0;
+  const auto [code, size] = utf8::first_character(text);
+  const bool is_control = code < 0x20 || (code >= 0x7f && code < 0xa0);
+  return is_control ? 0 : size;
 }
 
 }  // namespace detail

@@ -3,6 +3,7 @@
 
 #include <server/query/table_text.hpp>
 
+#include <patina/base/utf8.hpp>
 #include <patina/shell/words.hpp>
 
 #include <algorithm>
@@ -21,17 +22,12 @@ std::string cell_text(const resp::Reply& cell) {
   return cell.kind == resp::Reply::Kind::nothing ? "NULL" : shell::quoted(cell.text);
 }
 
-// Counts UTF-8 characters, not bytes.
-std::size_t width_of(const std::string& text) {
-  return static_cast<std::size_t>(std::count_if(
-      text.begin(), text.end(), [](char c) { return (static_cast<unsigned>(c) & 0xc0) != 0x80; }));
-}
-
 void widen(std::vector<TextColumn>& columns, const resp::Reply& row) {
   constexpr std::size_t width_max = 40;  // a longer cell overflows, and does not widen its column
   columns.resize(std::max(columns.size(), row.list.size()));
   for (std::size_t i = 0; i < row.list.size(); ++i) {
-    columns[i].width = std::clamp(width_of(cell_text(row.list[i])), columns[i].width, width_max);
+    const std::size_t width = utf8::character_count(cell_text(row.list[i]));
+    columns[i].width = std::clamp(width, columns[i].width, width_max);
     if (row.list[i].kind == resp::Reply::Kind::number) columns[i].has_numbers = true;
   }
 }
@@ -40,7 +36,8 @@ std::string line_text(const std::vector<TextColumn>& columns, const resp::Reply&
   std::string line;
   for (std::size_t i = 0; i < row.list.size(); ++i) {
     const std::string text = cell_text(row.list[i]);
-    const std::string padding(columns[i].width - std::min(columns[i].width, width_of(text)), ' ');
+    const std::size_t width = utf8::character_count(text);
+    const std::string padding(columns[i].width - std::min(columns[i].width, width), ' ');
     line += (columns[i].has_numbers ? padding + text : text + padding) + "  ";
   }
   return line.substr(0, line.find_last_not_of(' ') + 1) + "\n";

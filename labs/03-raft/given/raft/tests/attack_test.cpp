@@ -6,6 +6,7 @@
 #include <catch2/catch.hpp>
 #include <patina/base/random.hpp>
 #include <testkit/attack/attack_run.hpp>
+#include <testkit/attack/script_text.hpp>
 
 #include <string>
 #include <vector>
@@ -96,6 +97,13 @@ TEST_CASE("attack: a file reads the same however an editor has saved it") {
     REQUIRE(script.length() == 1);
     CHECK(script.commands.back().text == "campaign 5");
   }
+}
+
+TEST_CASE("attack: a file in UTF-16 keeps its characters, in either byte order") {
+  using namespace std::string_literals;
+  CHECK(plain_text("\xff\xfe\xe9\0\n\0\x3d\xd8\0\xde"s) == "\u00e9\n\U0001f600\n");
+  CHECK(plain_text("\xfe\xff\0\xe9\0\n\xd8\x3d\xde\0"s) == "\u00e9\n\U0001f600\n");
+  CHECK(!read_script("\xff\xfe\0\xde"s, 1).error.empty());  // half of a surrogate pair
 }
 
 TEST_CASE("attack: a pasted script reads like a typed one") {

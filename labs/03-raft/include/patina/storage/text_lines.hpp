@@ -11,10 +11,11 @@
 // Thread rule: one thread.
 #pragma once
 
-#include <cstdint>
+#include <filesystem>
 #include <istream>
 #include <iterator>
 #include <sstream>
+#include <stdexcept>
 #include <string>
 #include <utility>
 
@@ -37,33 +38,23 @@ class TextLines {
     is_utf16_ = line.starts_with("\xFF\xFE") || line.starts_with("\xFE\xFF");
     if (!is_utf16_) return;
     if (!in_.eof()) line += '\n';
-    decode(line + std::string(std::istreambuf_iterator<char>(in_), {}));
+    decoded_.str(from_utf16(line + std::string(std::istreambuf_iterator<char>(in_), {})));
     std::getline(decoded_, line);
   }
 
-  void decode(const std::string& bytes) {
+  // The standard library converts, because iconv would be one more library to link on some systems.
+  // `bytes` begin with the mark. Invalid UTF-16 is returned as it is, so the caller rejects it.
+  static std::string from_utf16(const std::string& bytes) {
     const std::size_t high = bytes.front() == '\xFF' ? 1 : 0;
-    const auto unit = [&](std::size_t at) -> std::uint32_t {
-      return 256U * static_cast<unsigned char>(bytes[at + high]) +
-             static_cast<unsigned char>(bytes[at + 1 - high]);
-    };
-    for (std::size_t at = 2; at + 1 < bytes.size(); at += 2) {
-      std::uint32_t point = unit(at);
-      if ((point & 0xFC00) == 0xD800 && at + 3 < bytes.size()) {  // a surrogate pair
-        at += 2;
-        point = 0x10000 + ((point & 0x3FF) << 10) + (unit(at) & 0x3FF);
-      }
-      put_utf8(point);
+    const auto byte = [&](std::size_t at) { return static_cast<unsigned char>(bytes[at]); };
+    std::u16string units;
+    for (std::size_t at = 2; at + 1 < bytes.size(); at += 2)
+      units += static_cast<char16_t>(256 * byte(at + high) + byte(at + 1 - high));
+    try {
+      return std::filesystem::path(units).string();
+    } catch (const std::runtime_error&) {
+      return bytes;
     }
-  }
-
-  void put_utf8(std::uint32_t point) {
-    static constexpr std::uint32_t limits[] = {0x80, 0x800, 0x10000, 0x200000};
-    static constexpr std::uint32_t leads[] = {0, 0xC0, 0xE0, 0xF0};
-    int more = 0;
-    while (more < 3 && point >= limits[more]) ++more;
-    decoded_.put(static_cast<char>(leads[more] | (point >> (6 * more))));
-    while (more-- > 0) decoded_.put(static_cast<char>(0x80 | ((point >> (6 * more)) & 0x3F)));
   }
 
   std::istream& in_;
