@@ -45,7 +45,7 @@ std::string text_in(const Json& note, const char* key) {
   return found != note.end() && found->is_string() ? found->get<std::string>() : "";
 }
 
-// The note of a mutant or an alternate; null, with a finding, if there is no good one.
+// The note of an alternate; null, with a finding, if there is no good one.
 Json note_of(const Course& course, const fs::path& folder, CheckReport& report) {
   const std::string place = fs::relative(folder, course.root).generic_string() + "/note.json";
   if (!fs::exists(course.root / place)) {
@@ -85,7 +85,6 @@ void check_mutant(const Course& course, const Mutant& mutant, const std::string&
     report.add(place, say("check.mutant-mode", mode));
   if (!verdict_of(mutant.verdict)) report.add(place, say("check.mutant-verdict", mutant.verdict));
   if (course.rule(mutant.rule) == nullptr) report.add(place, say("check.mutant-rule", mutant.rule));
-  if (mutant.source.empty()) report.add(place, say("check.note-field", "source"));
   check_killers(course, mutant, place, counts[mutant.task], report);
 }
 
@@ -96,22 +95,6 @@ void check_mutant_file(const Course& course, const fs::path& file,
   if (!problem.empty()) return report.add(place, problem);
   if (has_crlf_hunks(file)) report.add(place, say("mutant.crlf"));
   if (course.task(mutant.task) == nullptr) report.add(place, say("check.note-task", mutant.task));
-  check_mutant(course, mutant, place, counts, report);
-}
-
-// Format 1: a folder with note.json and patch.diff.
-void check_mutant_folder(const Course& course, const fs::path& folder,
-                         std::map<std::string, Counts>& counts, CheckReport& report) {
-  const std::string place = fs::relative(folder, course.root).generic_string();
-  if (!fs::exists(folder / "patch.diff")) report.add(place, say("check.no-patch"));
-  const Json note = note_of(course, folder, report);
-  if (note.is_null()) return;
-  std::vector<std::string> killers;
-  for (const Json& killer : note.value("killed_by", Json::array()))
-    killers.push_back(killer.is_string() ? killer.get<std::string>() : "");
-  const Mutant mutant{text_in(note, "id"), text_in(note, "task"), text_in(note, "mode"),
-                      killers, text_in(note, "verdict"), text_in(note, "rule"),
-                      text_in(note, "what"), text_in(note, "source"), folder / "patch.diff"};
   check_mutant(course, mutant, place, counts, report);
 }
 
@@ -179,7 +162,7 @@ void check_proofs(const Course& course, CheckReport& report) {
     for (const fs::path& file : mutant_files(course.root / "grader/mutants" / lab.folder))
       check_mutant_file(course, file, counts, report);
     for (const fs::path& folder : folders_in(course.root / "grader/mutants" / lab.folder))
-      check_mutant_folder(course, folder, counts, report);
+      report.add(fs::relative(folder, course.root).generic_string(), say("check.mutant-folder"));
     for (const fs::path& folder : folders_in(course.root / "grader/alternates" / lab.folder))
       check_alternate(course, folder, counts, report);
     Counts sum;

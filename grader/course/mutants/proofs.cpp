@@ -17,10 +17,14 @@ namespace fs = std::filesystem;
 using Json = nlohmann::json;
 namespace {
 
-struct Note {
-  Json json;
-  fs::path folder;
-};
+Alternate read_alternate(const Course& course, const fs::path& folder) {
+  const Json note = Json::parse(read_text(folder / "note.json"), nullptr, false);
+  if (!note.is_object() || note.value("id", "") != folder.filename().string())
+    throw CourseError(say("proofs.bad-note", (folder / "note.json").string()));
+  if (course.task(note.value("task", "")) == nullptr)
+    throw CourseError(say("proofs.unknown-task", note.value("id", ""), note.value("task", "")));
+  return {note.value("id", ""), note.value("task", ""), note.value("what", ""), folder};
+}
 
 // Our ids begin with their task, as in "1a-assign-leaks". Any other file has to be read.
 bool is_of_other_task(const Course& course, const fs::path& file, const Task* task) {
@@ -28,28 +32,6 @@ bool is_of_other_task(const Course& course, const fs::path& file, const Task* ta
   const std::string name = file.filename();
   const Task* const named = course.task(name.substr(0, name.find('-')));
   return named != nullptr && named != task;
-}
-
-// The notes under grader/<kind>/NN-name/<id>/note.json, by folder name.
-std::vector<Note> read_notes(const Course& course, const char* kind, const Task* task = nullptr) {
-  std::set<fs::path> folders;
-  for (const Lab& lab : course.labs) {
-    std::error_code ignored;
-    for (const auto& entry :
-         fs::directory_iterator(course.root / "grader" / kind / lab.folder, ignored))
-      if (!is_of_other_task(course, entry.path(), task) && fs::exists(entry.path() / "note.json"))
-        folders.insert(entry.path());
-  }
-  std::vector<Note> notes;
-  for (const fs::path& folder : folders) {
-    Json json = Json::parse(read_text(folder / "note.json"), nullptr, false);
-    if (!json.is_object() || json.value("id", "") != folder.filename().string())
-      throw CourseError(say("proofs.bad-note", (folder / "note.json").string()));
-    if (course.task(json.value("task", "")) == nullptr)
-      throw CourseError(say("proofs.unknown-task", json.value("id", ""), json.value("task", "")));
-    notes.push_back({std::move(json), folder});
-  }
-  return notes;
 }
 
 // FNV-1a: the same choice on every machine, unlike std::hash. Its last letters hardly reach the
@@ -66,13 +48,6 @@ std::uint64_t hash(const std::string& text) {
 
 std::vector<Mutant> load_mutants(const Course& course, const Task* task) {
   std::vector<Mutant> mutants;
-  for (const Note& note : read_notes(course, "mutants", task)) {
-    const Json& json = note.json;
-    mutants.push_back({json.value("id", ""), json.value("task", ""), json.value("mode", ""),
-                       json.value("killed_by", std::vector<std::string>()),
-                       json.value("verdict", ""), json.value("rule", ""), json.value("what", ""),
-                       json.value("source", ""), note.folder / "patch.diff"});
-  }
   for (const Lab& lab : course.labs) {
     if (task != nullptr && &lab != &course.lab_of(*task)) continue;
     for (const fs::path& file : mutant_files(course.root / "grader/mutants" / lab.folder)) {
@@ -98,10 +73,15 @@ std::vector<Mutant> load_mutants(const Course& course, const Task* task) {
 }
 
 std::vector<Alternate> load_alternates(const Course& course) {
+  std::set<fs::path> folders;
+  for (const Lab& lab : course.labs) {
+    std::error_code ignored;
+    for (const auto& entry :
+         fs::directory_iterator(course.root / "grader/alternates" / lab.folder, ignored))
+      if (fs::exists(entry.path() / "note.json")) folders.insert(entry.path());
+  }
   std::vector<Alternate> alternates;
-  for (const Note& note : read_notes(course, "alternates"))
-    alternates.push_back({note.json.value("id", ""), note.json.value("task", ""),
-                          note.json.value("what", ""), note.folder});
+  for (const fs::path& folder : folders) alternates.push_back(read_alternate(course, folder));
   return alternates;
 }
 

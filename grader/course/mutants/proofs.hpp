@@ -28,7 +28,7 @@ struct Mutant {
   std::string rule;
   std::string what;
   std::string source;
-  std::filesystem::path patch;  // ID.diff, or in format 1 ID/patch.diff; `git apply` reads both
+  std::filesystem::path patch;  // ID.diff; `git apply` skips the note above the patch
 };
 
 struct Alternate {

@@ -116,14 +116,16 @@ TEST_CASE("course-check compares starters with solutions") {
 }
 
 TEST_CASE("course-check asks for mutants and alternates, and reads their notes") {
-  CHECK(is_about(after_removing(mutants + "1a-one"), "1a"));
+  const std::string one = mutants + "1a-one.diff";
+  const std::string note = "grader/alternates/01-ownership/1a-list/note.json";
+  CHECK(is_about(after_removing(one), "1a"));
   CHECK(is_about(after_removing("grader/alternates"), "1a"));
-  CHECK(is_about(after(mutants + "1a-one/note.json", "1a.01", "1a.09"), mutants + "1a-one"));
-  CHECK(is_about(after(mutants + "1a-one/note.json", "WRONG", "WRUNG"), mutants + "1a-one"));
-  CHECK(is_about(after(mutants + "1a-one/note.json", "1a-one", "1a-won"), mutants + "1a-one"));
-  CHECK(is_about(after(mutants + "1a-one/note.json", "own.once", "own.no"), mutants + "1a-one"));
-  CHECK(is_about(after_removing(mutants + "1a-one/patch.diff"), mutants + "1a-one"));
-  CHECK(is_about(after_adding(mutants + "1a-one/note.json", "{"), mutants + "1a-one/note.json"));
+  CHECK(is_about(after(one, "1a.01", "1a.09"), one));
+  CHECK(is_about(after(one, "WRONG", "WRUNG"), one));
+  CHECK(is_about(after(one, "own.once", "own.no"), one));
+  CHECK(is_about(after_adding(mutants + "1a-four/patch.diff", ""), mutants + "1a-four"));
+  CHECK(is_about(after(note, "1a-list", "1a-lost"), note));
+  CHECK(is_about(after_adding(note, "{"), note));
 }
 
 TEST_CASE("course-check follows the pages") {

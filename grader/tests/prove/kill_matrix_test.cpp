@@ -17,13 +17,12 @@ namespace {
 constexpr const char* public_file = "labs/01-ownership/tests/1a/box.cpp";
 constexpr const char* hidden_file = "grader/hidden/01-ownership/1a/more.cpp";
 constexpr const char* compile_file = "labs/01-ownership/tests/1a/compile/copy.cpp";
-constexpr const char* patch_file = "grader/mutants/01-ownership/1a-one/patch.diff";
+constexpr const char* patch_file = "grader/mutants/01-ownership/1a-one.diff";
 
 // A course with three mutants. Their rows in the kill matrix are up to date, and say that each
 // mutant fails 1a.01 and 1a.02.
 struct MeasuredCourse : CourseFixture {
   MeasuredCourse() {
-    folder.write(patch_file, "@@ -3 +3 @@\n-free();  // once\n");
     for (const Mutant& mutant : mutants) renew(mutant, {"1a.01", "1a.02"});
   }
 
@@ -75,7 +74,8 @@ TEST_CASE("kill matrix: comments, layout, titles and a patch's context outdate n
   measured.replace(public_file, "{\n}", "{  // Why.\n\n  /* And how. */ }");
   measured.replace(public_file, "destroys its value", "drops \"\n  \"what it owns");
   measured.replace(compile_file, "says so", "refuses");
-  measured.folder.write(patch_file, "@@ -9 +9 @@\n context\n-free();  // at last\n+// Nothing.\n");
+  measured.replace(patch_file, "-3 +3 @@\n-free();  // once\n",
+                   "-9 +9 @@\n context\n-free();  // at last\n+// Nothing.\n");
   CHECK(measured.outdated().empty());
 }
 
@@ -104,7 +104,7 @@ TEST_CASE("kill matrix: an edit of a file outdates the results of its tests") {
 
 TEST_CASE("kill matrix: a patch outdates its whole row, and a helper all rows of its task") {
   const MeasuredCourse measured;
-  measured.folder.write(patch_file, "+leak();\n");
+  measured.replace(patch_file, "-free();", "+leak();");
   CHECK(measured.outdated() == "1a-one: 1a.01 1a.02 1a.h01; ");
   measured.folder.write("labs/01-ownership/tests/1a/helper.cpp", "int helper;\n");
   for (const auto& [mutant, tests] : outdated_tests(measured.course, measured.mutants))

@@ -122,22 +122,10 @@ TEST_CASE("A mutant's file names a task, tests, a mode, a verdict and a rule tha
   CHECK_THROWS_WITH(WithMutant(with_note("1a.h01", "1a.99")).mutant(), Contains("1a.99"));
 }
 
-TEST_CASE("Mutants of two files are read beside those of one, in the order of their ids") {
+TEST_CASE("Mutants are read in the order of their ids") {
   const WithMutant course(mutant_note + mutant_patch);
   course.folder.write("grader/mutants/01-ownership/._1a-single.diff", "of macOS");
   std::vector<std::string> ids;
   for (const Mutant& mutant : load_mutants(course.load())) ids.push_back(mutant.id);
   CHECK(ids == std::vector<std::string>{"1a-one", "1a-single", "1a-three", "1a-two"});
-  const Mutant old = course.mutant("1a-one");
-  CHECK(old.what == "It leaks.");
-  CHECK(old.killed_by == std::vector<std::string>{"1a.01"});
-  CHECK(old.patch == course.folder / "grader/mutants/01-ownership/1a-one/patch.diff");
-}
-
-TEST_CASE("A file and a folder with the same id are an error") {
-  const WithMutant course(mutant_note + mutant_patch);
-  course.folder.write("grader/mutants/01-ownership/1a-one.diff", mutant_note + mutant_patch);
-  const auto names_both = Contains("1a-one.diff: the folder 1a-one/");
-  CHECK_THROWS_WITH(load_mutants(course.load()), names_both);
-  CHECK_THAT(course.findings(), names_both);
 }

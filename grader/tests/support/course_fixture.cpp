@@ -34,11 +34,9 @@ std::string solution() {
          body + "  // END SOLUTION\n}\n";
 }
 
-std::string mutant(const std::string& id) {
-  return R"({"id": ")" + id +
-         R"(", "task": "1a", "mode": "plain", "killed_by": ["1a.01"], "verdict": "WRONG",
-           "rule": "own.once", "what": "It leaks.", "source": "The book"})";
-}
+constexpr const char* leaking_mutant =
+    "task: 1a\nmode: plain\nkilled_by: 1a.01\nverdict: WRONG\nrule: own.once\nwhat: It leaks.\n"
+    "source: The book\n\n--- a/box.hpp\n+++ b/box.hpp\n@@ -3 +3 @@\n-free();  // once\n";
 
 }  // namespace
 
@@ -60,10 +58,8 @@ CourseFixture::CourseFixture() {
                "TEST_CASE(\"1a.h01 A Box of many\", \"[1a.h01]\") {\n}\n");
   folder.write("solutions/01-ownership/src/box.hpp", solution());
   folder.write("labs/01-ownership/src/box.hpp", strip(solution(), "box.hpp").text);
-  for (const std::string id : {"1a-one", "1a-two", "1a-three"}) {
-    folder.write("grader/mutants/01-ownership/" + id + "/note.json", mutant(id));
-    folder.write("grader/mutants/01-ownership/" + id + "/patch.diff", "");
-  }
+  for (const std::string id : {"1a-one", "1a-two", "1a-three"})
+    folder.write("grader/mutants/01-ownership/" + id + ".diff", leaking_mutant);
   folder.write("grader/alternates/01-ownership/1a-list/note.json",
                R"({"id": "1a-list", "task": "1a", "what": "A list."})");
   folder.write("grader/alternates/01-ownership/1a-list/src/box.hpp", "void make();\n");
