@@ -26,7 +26,6 @@ RUN git config --system safe.directory '*'
 # hides its build/ (docs/decisions/0082-the-build-lives-in-a-volume.md).
 RUN mkdir -p /course/build && chmod 777 /course/build
 ENV PATINA_VOLUME=/course/build PATINA_OUTPUTS=/laptop/build
-LABEL patina.volume=yes
 
 # ./grade play 03 live must listen on all addresses, because a published port does not reach the container's localhost.
 ENV PATINA_LIVE_LISTEN=0.0.0.0

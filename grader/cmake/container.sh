@@ -14,7 +14,6 @@ newline='
 '
 IFS=$newline  # lists have one item per line, because paths may contain spaces
 options=
-takes_volume=yes
 
 # shellcheck source=grader/cmake/language.sh
 . "$root/grader/cmake/language.sh"
@@ -64,8 +63,6 @@ prepare_image() {
                                     "If Docker Hub is out of reach, docs/containers.md says how to use a mirror." \
                                     "Without internet, take it from the host's stick: ${engine} load -i patina.tar"
   say "The image could not be rebuilt. Going on with the older one."
-  # In an old image without this label, the user cannot write to a volume, so no volume is mounted.
-  case $found in *patina.volume:yes*) ;; *) takes_volume= ;; esac
 }
 
 # The volume's name includes the name of the course's folder, so that users recognise it in a list of volumes. The
@@ -118,12 +115,10 @@ for word; do
 done
 add_options_of_command
 prepare_image </dev/null
-if [ -n "$takes_volume" ]; then
-  mkdir -p "$root/build"  # otherwise the engine makes the mount point, and it belongs to root
-  volume=--volume=$(volume_name):/course/build
-  add_options "$volume"
-  plain_options=$plain_options$volume$newline
-fi
+mkdir -p "$root/build"  # otherwise the engine makes the mount point, and it belongs to root
+volume=--volume=$(volume_name):/course/build
+add_options "$volume"
+plain_options=$plain_options$volume$newline
 [ "$verb" = join ] || [ -f "$root/.grader/guest/room" ] || run_grade "$@"
 
 # A background process sends a workshop guest's verdicts to the room, but that process dies when its container exits. So

@@ -22,7 +22,6 @@ import drawings  # noqa: E402
 import game  # noqa: E402
 import pages  # noqa: E402
 import previews  # noqa: E402
-import redirects  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
@@ -60,7 +59,6 @@ def build(base: str, address: str | None) -> None:
 
     drawings.draw(ROOT, WORK / "course", source / "public/runs")
     pages.stage(ROOT, source, base)
-    redirects.write(ROOT, source / "public", base)
     for picture in ("scheduler.png", "game.png"):
         shutil.copy(ROOT / "docs/pictures" / picture, source / "public")
     add_scheduler(source / "public", base)

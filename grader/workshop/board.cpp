@@ -44,8 +44,7 @@ Json Board::most_stuck(const Roster& roster) const {
   for (const auto& [number, guest] : roster.guests()) {
     for (const std::string& id : steps_) {
       const auto found = guest.tests.find(id);
-      // A guest with an older version of the course may lack some tests of the path.
-      if (found == guest.tests.end()) continue;
+      if (found == guest.tests.end()) break;
       const std::optional<Verdict> verdict = verdict_of(found->second.verdict);
       if (verdict == Verdict::pass) continue;
       if (verdict != Verdict::not_implemented && verdict != Verdict::build &&

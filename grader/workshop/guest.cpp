@@ -110,11 +110,8 @@ int join_room(const Course& course, std::string address, std::string code,
   write_text(outbox_file(course.root), outbox);
   start_delivery(course.root);
   fmt::print("{}\n", say("workshop.joined", one_line(name), address));
-  // An older version of the room sends no "has_card". It has an API card for lab 03 only.
-  if (text_in(answer, "lab") == "03" || answer.value("has_card", Json()) == true)
-    fmt::print("{}\n", say("workshop.card", address));
-  // An older version of the room sends no "course".
-  if (answer.contains("course") && !text_in(answer, "course").empty())
+  if (answer.value("has_card", Json()) == true) fmt::print("{}\n", say("workshop.card", address));
+  if (!text_in(answer, "course").empty())
     fmt::print("{}\n", say("workshop.course", one_line(text_in(answer, "course"))));
   if (lab == nullptr)
     fmt::print("{}\n", say("workshop.other-lab", one_line(text_in(answer, "lab"))));

@@ -60,10 +60,6 @@ def test_each_failing_run_is_embedded_in_the_page_of_its_task(site):
     assert "broken" in site["/book/runs/3a.html"].ids
 
 
-def test_the_address_of_an_old_chapter_leads_to_its_lab(site):
-    assert site["/book/docs/03-raft-beyond.html"].links == {"/book/docs/book/03-raft/README.html"}
-
-
 def test_every_page_has_a_preview_with_a_picture_of_the_site(built_site, site):
     for file in built_site.rglob("*.html"):
         [picture] = re.findall(r'<meta property="og:image" content="https://example.org([^"]*)"', file.read_text())

@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Moving pages loses nothing: old anchors still exist, and an update from 0.3.0 to HEAD keeps the learner's edits."""
+"""Moving pages loses nothing: an update from 0.3.0 to HEAD keeps the learner's edits."""
 
-import re
 import shutil
 
 import pytest
 from course_files import BOX, ROOT, TASKS, append, edit
-from releases import RELEASES, commit_of
+from releases import commit_of
 
 CHAPTER, INDEX = "docs/01-ownership.md", "labs/01-ownership/README.md"
 MESSAGES = "grader/report/messages"
@@ -70,14 +69,3 @@ def test_an_old_clone_or_its_handout_gets_the_book_and_keeps_its_edits(old, old_
     assert list(mine.glob("docs/0[1-5]-*.md")) == [mine / CHAPTER]
     assert [name for name, task in TASKS.items() if not (mine / task["chapter"]).is_file()] == []
     assert TASKS["1a"]["chapter"] in grade(course=mine).stdout
-
-
-@pytest.mark.parametrize("page", ["docs/grader.md", "docs/courses.md"])
-def test_a_split_manual_keeps_the_anchors_of_every_release(git, page):
-    def anchors(text):
-        headings = re.findall(r"(?m)^##+ (.*)", text)
-        return {*re.findall(r'<a id="(.*?)">', text),
-                *(re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings)}
-
-    for version in RELEASES:
-        assert anchors(git(ROOT, "show", f"{commit_of(version)}:{page}")) <= anchors((ROOT / page).read_text())

@@ -81,13 +81,6 @@ def test_each_course_folder_builds_in_its_own_volume(mac):
     assert all(re.fullmatch(r"patina-[\w-]+", name, re.ASCII) for name in mac.build_volumes())
 
 
-@pytest.mark.parametrize("labels, volumes", [("patina.recipe:1", 0), ("patina.recipe:1 patina.volume:yes", 1)])
-def test_an_older_image_gets_a_volume_only_if_it_can_write_to_one(mac, labels, volumes):
-    (mac.home / "image").write_text(f"map[{labels}]")
-    mac.grade(env={"OFFLINE": 1})
-    assert len(mac.build_volumes()) == volumes
-
-
 def test_a_named_path_in_build_is_the_laptops(mac):
     for typed, given in (("build/r.json", "/laptop/build/r.json"), ("builder.json", "builder.json")):
         mac.grade("run", "-o", typed)

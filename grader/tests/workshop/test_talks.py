@@ -1,22 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Tests that each lab's room serves only that lab's talk. Also tests the scheduler game, the bonus tests, and a guest
-or host whose course folder is from release 0.4.0.
-"""
+"""Tests that each lab's room serves only that lab's talk. Also tests the scheduler game and the bonus tests."""
 
 import html
 import http.client
-import json
 import re
-import shutil
 
 from course_files import LABS, ROOT
 from rooms import RoomTest, until
 
 TALK = ("/slides.html", "/card.html", "/card.zh.html", "/invitation.html")
 PATH, BONUS = (LABS["02-concurrency"][field] for field in ("workshop", "workshop_bonus"))
-OLD_PATH = ["2a.02", "2a.04", "2a.08"]
 EXPORT = """test "$1 $2" = "step --export" && mkdir -p "$3/shell" && cd "$3" || exit
 echo levels >index.html && echo >shell/a.js"""
 
@@ -89,15 +84,6 @@ class Talks(RoomTest):
         finale = self.host.ask("/end")["finale"]
         self.assertEqual((finale["is_shown"], finale["has_ended"]), (False, True))
 
-    def with_old_path(self, folder):
-        (folder / "labs").unlink()
-        for lab, manifest in LABS.items():
-            (folder / "labs" / lab).mkdir(parents=True)
-            shutil.copy(ROOT / "labs" / lab / "hints.md", folder / "labs" / lab)
-            old = {"workshop": OLD_PATH, "workshop_bonus": []} if lab == "02-concurrency" else {}
-            (folder / "labs" / lab / "lab.json").write_text(json.dumps(manifest | old))
-        return folder
-
     def verdicts_after_a_run(self, guest, tests):
         """Reports a run in which the guest passes all these tests but the last, and returns the verdicts on the board.
         A run reports only the tests that `join` has listed in the outbox.
@@ -113,20 +99,3 @@ class Talks(RoomTest):
         self.open_room("02")
         self.assertEqual(self.verdicts_after_a_run(self.folder(), PATH + BONUS), ["PASS"] * 14 + ["WRONG"])
         self.assertEqual(self.board()["path_size"], len(PATH))
-
-    def test_an_old_folder_fills_the_first_columns(self):
-        self.home = self.folder_with_export(EXPORT)
-        self.open_room("02")
-        verdicts = self.verdicts_after_a_run(self.with_old_path(self.folder()), OLD_PATH)
-        self.assertEqual(verdicts, ["PASS", "PASS", "WRONG"] + [""] * 12)
-
-    def test_an_old_room_takes_the_tests_that_it_knows(self):
-        self.home = self.with_old_path(self.folder_with_export(EXPORT))
-        self.open_room("02")
-        self.assertEqual(self.verdicts_after_a_run(self.folder(), PATH + BONUS), ["PASS"] * 3)
-
-    def test_an_old_folder_is_seen_stuck_after_tests_that_it_lacks(self):
-        self.open_room("05")
-        verdicts = {"5b.01": "PASS", "5b.02": "PASS", "5b.05": "WRONG"}
-        self.guest("pair").ask("/report", tests={test: {"verdict": verdicts[test], "rule": ""} for test in verdicts})
-        self.assertEqual(self.board()["stuck"]["test"], "5b.05")
