@@ -143,8 +143,7 @@ void judge_folder(Context& context, ClassOptions& options) {
   if (std::filesystem::is_regular_file(source))
     unpacked.emplace(options.folder, course.root / "build/exports" / key_of_entry(own.string()));
   auto submissions = handed_in(unpacked ? unpacked->folder() : source, own, options.is_plain);
-  const std::string encoding = decode_names(submissions, term.encoding, options.folder);
-  if (!encoding.empty()) fmt::print("{}\n", say("class.encoding-read", encoding));
+  decode_names(submissions, term.encoding, options.folder);
   const auto out =
       options.out.empty() ? results_of_assignment(source, term.what, lab, submissions) : own;
   if (term.platform != "canvas" && read_ledger(out, lab).platform != "canvas")

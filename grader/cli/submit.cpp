@@ -6,6 +6,7 @@
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
 #include <grader/course/catalogue.hpp>
+#include <grader/course/encoding.hpp>
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/record.hpp>
@@ -41,12 +42,24 @@ std::vector<std::string> places_under(const Course& course, const std::string& f
   return places;
 }
 
+// The names in a zip are in UTF-8. In any other name, each byte outside ASCII is written as %XX.
+std::string name_in_package(const std::string& place) {
+  if (is_valid_utf8(place)) return place;
+  std::string name;
+  for (const char c : place) {
+    const auto byte = static_cast<unsigned char>(c);
+    name += byte < 0x80 ? std::string(1, c) : fmt::format("%{:02X}", unsigned{byte});
+  }
+  return name;
+}
+
 // Adds to `files` each file in the assignment's folder that the learner has created or changed.
 void add_written_answer(const Course& course, const Assignment& assignment, Texts& files) {
   HandoutRecord handed = read_record(course.root).value_or(HandoutRecord());
   for (const std::string& place : places_under(course, assignment.place_of(""))) {
     const std::string text = read_text(course.root / place);
-    if (!has(place, "/.") && checksum_of(text) != handed.checksums[place]) files[place] = text;
+    if (!has(place, "/.") && checksum_of(text) != handed.checksums[place])
+      files[name_in_package(place)] = text;
   }
 }
 

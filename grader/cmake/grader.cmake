@@ -17,7 +17,7 @@ set(files_of_start  # builds and starts the demo; every program has it
     "engine/os/(cgroup|file_lock|foreground|interruption|os_linux|own_children|process_tree|toolchain)"
     "report/(printable|terminal/layout)")
 set(files_of_texts  # also in every program, but compiled with optimisation
-    "course/(catalogue|request|root|sha256|syntax/pattern|text|translation)")
+    "course/(catalogue|encoding|request|root|sha256|syntax/pattern|text|translation)")
 set(files_of_tools  # the commands that a learner needs less often
     "cli/(bench|debug|debugger|doctor|drill|lint|submit|update)"
     "engine/(build/variant|drill/.*|prove/(schema|shared_build|variant_run))"
@@ -72,12 +72,6 @@ foreach(room cli engine/* report/* report course/checks course/mutants course/st
   file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/grader/${room}/*.cpp")
   foreach(source ${sources})
     cmake_path(RELATIVE_PATH source BASE_DIRECTORY "${CMAKE_SOURCE_DIR}/grader" OUTPUT_VARIABLE name)
-    if(name MATCHES "^(course|report)/[^/]*/(.*)")
-      list(APPEND former_names "${CMAKE_MATCH_1}/${CMAKE_MATCH_2}")
-    elseif(name IN_LIST former_names)
-      # This file has moved into a subfolder. The old copy remains if a new release is unpacked over an old one.
-      continue()
-    endif()
     string(REGEX REPLACE "/.*" "" unit "${name}")
     file(STRINGS "${source}" json REGEX "nlohmann::json")
     if(json)

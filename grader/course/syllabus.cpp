@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/encoding.hpp>
 #include <grader/course/selection.hpp>
 #include <grader/course/sha256.hpp>
 #include <grader/course/syllabus.hpp>
@@ -104,8 +105,7 @@ const PrivateTest* Syllabus::private_test(const std::string& id) const {
 }
 
 std::string checksum_of_questions(std::string text) {
-  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-  if (text.starts_with(byte_order_mark)) text.erase(0, byte_order_mark.size());
+  text = std::string(without_utf8_mark(text));
   std::erase_if(text, [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; });
   Sha256 hash;
   hash.add(text);

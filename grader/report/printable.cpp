@@ -14,24 +14,6 @@ constexpr char32_t replacement = 0xFFFD;
 constexpr char escape = '\x1b';
 constexpr char bell = '\x07';
 
-bool is_continuation(char c) { return (static_cast<unsigned char>(c) & 0xC0) == 0x80; }
-
-// How many bytes the character that begins with `first` takes; 0 if none begins so.
-std::size_t length_of(unsigned char first) {
-  if (first < 0x80) return 1;
-  if (first >= 0xC2 && first <= 0xDF) return 2;
-  if (first >= 0xE0 && first <= 0xEF) return 3;
-  if (first >= 0xF0 && first <= 0xF4) return 4;
-  return 0;
-}
-
-// Whether `character`, decoded from `length` bytes, is one: not overlong, no surrogate, in range.
-bool is_character(char32_t character, std::size_t length) {
-  if (length == 3) return character >= 0x800 && (character < 0xD800 || character > 0xDFFF);
-  if (length == 4) return character >= 0x10000 && character <= 0x10FFFF;
-  return true;
-}
-
 // Controls of the second kind, marks that turn the direction of text, line separators, the
 // byte-order mark and non-characters: nobody sees them, and they change what is seen.
 bool is_treacherous(char32_t c) {
@@ -73,29 +55,6 @@ std::string spell_out(char32_t c) {
 
 }  // namespace
 
-char32_t next_character(std::string_view text, std::size_t& position) {
-  const auto first = static_cast<unsigned char>(text[position]);
-  const std::size_t length = length_of(first);
-  if (length == 1) return static_cast<char32_t>(text[position++]);
-  if (length == 0 || position + length > text.size()) return ++position, replacement;
-  char32_t character = first & (0xFFU >> (length + 1));
-  for (std::size_t i = 1; i < length; ++i) {
-    if (!is_continuation(text[position + i])) return ++position, replacement;
-    character = (character << 6) | (static_cast<unsigned char>(text[position + i]) & 0x3FU);
-  }
-  if (!is_character(character, length)) return ++position, replacement;
-  position += length;
-  return character;
-}
-
-bool is_valid_utf8(std::string_view text) {
-  for (std::size_t position = 0; position < text.size();) {
-    const std::size_t before = position;
-    if (next_character(text, position) == replacement && position - before == 1) return false;
-  }
-  return true;
-}
-
 std::string printable(std::string_view text) {
   std::string clean;
   clean.reserve(text.size());
@@ -112,7 +71,7 @@ std::string printable(std::string_view text) {
     const std::size_t start = position;
     const char32_t character = next_character(text, position);
     if (character == replacement && position - start == 1)
-      clean += "\xEF\xBF\xBD";
+      clean += utf8_replacement;
     else if (is_treacherous(character))
       clean += spell_out(character);
     else
@@ -144,7 +103,7 @@ Excerpt head_and_tail(std::string_view text, std::size_t head_lines, std::size_t
 
 std::string cut_bytes(std::string_view text, std::size_t most_bytes) {
   if (text.size() <= most_bytes) return std::string(text);
-  while (most_bytes > 0 && is_continuation(text[most_bytes])) --most_bytes;
+  while (most_bytes > 0 && is_continuation_byte(text[most_bytes])) --most_bytes;
   return std::string(text.substr(0, most_bytes));
 }
 

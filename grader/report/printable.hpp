@@ -12,12 +12,13 @@
 //   escape_markup(text)         for XML and HTML, in text and in quoted attributes
 //   markup_of(text)             the same of what is made printable first
 //   without_workflow_commands(text)   no line that GitHub's runner would take for a command
-//   is_valid_utf8(text)
 //
 // ENSURES: all of them return valid UTF-8 without control characters other than newline and tab,
 // and without the invisible characters that reorder text.
 // Thread rule: pure functions.
 #pragma once
+
+#include <grader/course/encoding.hpp>
 
 #include <cstddef>
 #include <string>
@@ -39,10 +40,5 @@ std::string cut_bytes(std::string_view text, std::size_t most_bytes);
 std::string escape_markup(std::string_view text);
 std::string markup_of(std::string_view text);
 std::string without_workflow_commands(std::string_view text);
-bool is_valid_utf8(std::string_view text);
-
-// One character of `text` at `position`, which it moves past it. What is not UTF-8 comes out as
-// U+FFFD, a byte at a time. REQUIRES: position < text.size().
-char32_t next_character(std::string_view text, std::size_t& position);
 
 }  // namespace grader

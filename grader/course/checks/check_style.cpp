@@ -3,6 +3,7 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/course/checks/check.hpp>
+#include <grader/course/encoding.hpp>
 #include <grader/course/git.hpp>
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
@@ -47,17 +48,12 @@ void check_header(const std::string& path, const std::vector<std::string>& lines
     report.add(path, say("check.header"));
 }
 
-std::size_t columns_of(const std::string& line) {
-  return static_cast<std::size_t>(
-      std::count_if(line.begin(), line.end(), [](char c) { return (c & 0xC0) != 0x80; }));
-}
-
 void check_columns(const std::string& path, const std::vector<std::string>& lines,
                    CheckReport& report) {
   for (std::size_t i = 0; i < lines.size(); ++i)
-    if (columns_of(lines[i]) > columns_max)
+    if (character_count(lines[i]) > columns_max)
       report.add(path + ":" + std::to_string(i + 1),
-                 say("check.columns", columns_of(lines[i]), columns_max));
+                 say("check.columns", character_count(lines[i]), columns_max));
 }
 
 // As clang-format leaves it, a function opens with a line that ends in "{" and closes with "}" at

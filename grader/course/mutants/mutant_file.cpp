@@ -2,12 +2,11 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/encoding.hpp>
 #include <grader/course/mutants/mutant_file.hpp>
 #include <grader/course/text.hpp>
 
 #include <fmt/ranges.h>
-
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
@@ -30,22 +29,12 @@ std::string without_blanks(const std::string& text) {
   return text.substr(first, text.find_last_not_of(" \t") - first + 1);
 }
 
-// A note's text goes into JSON reports, and the JSON library throws on invalid UTF-8. So this check
-// uses that same library.
-bool is_utf8(const std::string& text) {
-  try {
-    return !nlohmann::json(text).dump().empty();
-  } catch (const nlohmann::json::type_error&) {
-    return false;
-  }
-}
-
 // Reads the note's "field: value" lines into `fields`. Returns the first error, or "" if none.
 std::string read_fields(const std::vector<std::string>& lines, NoteFields& fields) {
   for (std::size_t at = 0; at < lines.size(); ++at) {
     const std::string& line = lines[at];
     if (without_blanks(line).empty()) continue;
-    if (!is_utf8(line)) return say("mutant.not-utf8", at + 1);
+    if (!is_valid_utf8(line)) return say("mutant.not-utf8", at + 1);
     const std::size_t colon = line.find(':');
     const std::string name = line.substr(0, colon);
     if (colon == std::string::npos ||
@@ -83,10 +72,8 @@ std::vector<fs::path> mutant_files(const fs::path& folder) {
 }
 
 std::vector<std::string> note_lines(std::string_view text) {
-  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-  if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
   std::vector<std::string> lines;
-  for (std::string& line : lines_of(text)) {
+  for (std::string& line : lines_of(without_utf8_mark(text))) {
     if (line.starts_with("--- ") || line.starts_with("diff ")) break;
     if (line.ends_with('\r')) line.pop_back();
     lines.push_back(std::move(line));
@@ -96,7 +83,6 @@ std::vector<std::string> note_lines(std::string_view text) {
 
 MutantFile read_mutant_file(const fs::path& file) {
   const std::string id = file.stem().string();
-  if (fs::exists(file.parent_path() / id / "note.json")) return {{}, say("mutant.two-forms", id)};
   if (fs::file_size(file) > mutant_kib_max * 1024)
     return {{}, say("mutant.too-large", mutant_kib_max)};
   const std::string text = read_text(file);

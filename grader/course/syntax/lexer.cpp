@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/encoding.hpp>
 #include <grader/course/syntax/lexer.hpp>
 
 #include <algorithm>
@@ -54,7 +55,7 @@ Token Lexer::next() {
 
 TokenKind Lexer::take_token() {
   const std::size_t begin = at_;
-  if (begin == 0 && text_.starts_with("\xef\xbb\xbf")) at_ = 3;  // a byte order mark
+  if (begin == 0 && text_.starts_with(utf8_mark)) at_ = utf8_mark.size();
   if (peek() == '\\') at_ = after_splices(text_, at_);
   while (is_blank_byte(peek())) take();
   if (at_ != begin) return TokenKind::blank;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/encoding.hpp>
 #include <grader/course/sha256.hpp>
 #include <grader/course/syntax/lexer.hpp>
 #include <grader/engine/build/includes.hpp>
@@ -65,7 +66,7 @@ void scan_directive(std::string_view directive, int& depth, SourceFile& file) {
 void scan_directives(SourceFile& file) {
   const std::string_view text = file.text;
   // A byte order mark is valid only at the start of a file, so this file cannot follow another.
-  if (text.starts_with("\xef\xbb\xbf")) file.can_be_wrapped = false;
+  if (text.starts_with(utf8_mark)) file.can_be_wrapped = false;
   int depth = 0;
   for (const std::string_view directive : directives_of(text))
     scan_directive(after_blanks(directive), depth, file);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/encoding.hpp>
 #include <grader/course/sha256.hpp>
 #include <grader/course/syntax/lexer.hpp>
 #include <grader/course/text.hpp>
@@ -65,9 +66,7 @@ std::string line_directive(std::size_t line, const std::string& path) {
 }
 
 std::string scoped_test(const std::string& path, const std::string& text) {
-  static constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
-  const std::vector<std::string> lines =
-      lines_of(text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0));
+  const std::vector<std::string> lines = lines_of(without_utf8_mark(text));
   // The test namespace opens after the last #include of a header. An #include of a .txt file is
   // ignored, because it inserts data in the middle of a test.
   std::size_t code_begins = 0;

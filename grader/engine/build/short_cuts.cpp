@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/encoding.hpp>
 #include <grader/course/syntax/declarations.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/name_clashes.hpp>
@@ -87,8 +88,7 @@ std::string with_one_test(const std::string& text, const std::string& id) {
 }
 
 std::optional<SplitHeader> split_header(std::string text, const std::string& path) {
-  static constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
-  if (text.starts_with(byte_order_mark)) text.erase(0, byte_order_mark.size());
+  text = std::string(without_utf8_mark(text));
   const std::string guard = "PATINA_DEFINES_" + std::filesystem::path(path).stem().string();
   std::string directives;
   std::string declarations;

@@ -100,6 +100,8 @@ ClassFolder::ClassFolder(fs::path folder, const Course& course, const Lab& lab, 
     if (decisions.of(one.key()).word == "keep") restore_upload(one);
   plan_.again = keys_for(learners_, options_.again);
   plan_.dropped = decisions.dropped();
+  plan_.encoding = options_.encoding;
+  for (const auto& [key, row] : ledger_.rows) plan_.published.insert(row.submission);
   agreed_ = keys_for(learners_, options_.publish_only);
   if (options_.publishes_all)
     for (const auto& [key, row] : learners_) agreed_.insert(key);
@@ -146,16 +148,14 @@ void ClassFolder::remember_options() {
   }
   if (!options_.due.empty()) ledger_.due = deadline_in(options_.due);
   const std::string heading = import_heading(import_plan());
-  std::vector<std::string> known = {heading};
-  for (const auto& [key, row] : learners_) known.push_back(row.name);
   if (!options_.roster.empty())
-    ledger_.roster = read_table(options_.roster, options_.encoding, known, roster_headings);
+    ledger_.roster = read_table(options_.roster, options_.encoding, roster_headings);
   CsvTable& sheet = ledger_.worksheet;
   if (!options_.worksheet.empty()) {
     if (ledger_.platform != "moodle") throw UsageError(say("class.worksheet-alone"));
     if (!fs::exists(options_.worksheet))
       throw UsageError(say("class.no-worksheet", options_.worksheet));
-    sheet = read_worksheet(options_.worksheet, heading, options_.encoding, known);
+    sheet = read_worksheet(options_.worksheet, heading, options_.encoding);
   } else if (!sheet.empty()) {
     notes_.push_back(say("class.worksheet-earlier"));
   }

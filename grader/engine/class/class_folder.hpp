@@ -82,6 +82,7 @@ class ClassFolder {
                   RowHistories& before);
   LostDecisions remember(const Decisions& decisions, const RowHistories& before);
   void note_unknown_versions(const ClassRows& rows);
+  void note_unreadable_answers(const ClassRows& rows);
   ImportPlan import_plan() const;
 
   const std::filesystem::path folder_;

@@ -4,7 +4,6 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_intake.hpp>
-#include <grader/engine/submission/code_page_repair.hpp>
 #include <grader/engine/submission/written_answers.hpp>
 
 namespace grader {
@@ -43,7 +42,7 @@ void add_as_written(const Course& course, const Assignment& assignment,
     take_answers(course, {&assignment}, entries, written);
     for (const Entry& entry : entries)
       if (entry.kind == Entry::Kind::broken) written.receipt.notes.push_back(entry.text);
-    return repaired(std::move(written), encoding_of_names(entries));
+    return written;
   });
   if (!found.refusal.empty()) found.receipt.notes.push_back(found.refusal);
   for (std::string& note : found.receipt.notes) submission.receipt.notes.push_back(std::move(note));

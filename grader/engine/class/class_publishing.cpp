@@ -6,6 +6,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_folder.hpp>
 #include <grader/engine/class/feedback.hpp>
+#include <grader/engine/class/guessed_encodings.hpp>
 #include <grader/engine/class/held_decisions.hpp>
 #include <grader/engine/class/older_answers.hpp>
 #include <grader/engine/class/other_tests.hpp>
@@ -51,7 +52,9 @@ ClassRows ClassFolder::rows_of(const std::vector<JudgedHandedIn>& judged,
   for (std::string& note : adopt_older_answers(ledger_.rows, rows))
     notes_.push_back(std::move(note));
   for (auto& [key, row] : rows) {
-    if (row.decision.word != "keep" || !ledger_.rows.contains(key)) continue;
+    if (!ledger_.rows.contains(key)) continue;
+    keep_published_answers(ledger_.rows.at(key), row, records() / "answers");
+    if (row.decision.word != "keep") continue;
     // The teacher's decision `keep` means that the learner's earlier upload counts, so the grader
     // has judged its stored copy of that upload. The copy has only the code. The list of hints that
     // the learner took and the files of the written answer therefore come from the published row.
@@ -118,6 +121,15 @@ void ClassFolder::note_unknown_versions(const ClassRows& rows) {
       say("class.unknown-version", labels.size(), fmt::format("{}", fmt::join(labels, "; "))));
 }
 
+void ClassFolder::note_unreadable_answers(const ClassRows& rows) {
+  std::set<std::string> labels;
+  for (const auto& [key, row] : rows)
+    for (const WrittenFile& file : row.files)
+      if (has(file.text, utf8_replacement)) labels.insert(row.label());
+  if (labels.empty()) return;
+  notes_.push_back(say("class.answers-not-utf8", fmt::format("{}", fmt::join(labels, "; "))));
+}
+
 void ClassFolder::store_uploads(const std::vector<JudgedHandedIn>& judged) const {
   const fs::path unfinished = records() / "uploads/unfinished";
   for (const JudgedHandedIn& one : judged) {
@@ -150,6 +162,7 @@ ClassOutcome ClassFolder::publish_results(const std::vector<JudgedHandedIn>& jud
     notes_.push_back(say("class.dropped", fmt::format("{}", fmt::join(plan_.dropped, ", "))));
   ClassRows rows = rows_of(judged, decisions);
   note_unknown_versions(rows);
+  note_unreadable_answers(rows);
   RowHistories before = ledger_.versions;
   for (const auto& [key, learner] : learners_)
     if (rows.contains(key) || ledger_.rows.contains(key)) decide_row(key, rows, decisions, before);
@@ -159,7 +172,7 @@ ClassOutcome ClassFolder::publish_results(const std::vector<JudgedHandedIn>& jud
     require_possible_score(row);
     if (!row.needs_review()) row.exported.insert({row.grade(), worksheet_comment(row)});
   }
-  ClassOutputs outputs = outputs_of(course_, lab_, ledger_, import_plan());
+  ClassOutputs outputs = outputs_of(course_, lab_, ledger_, import_plan(), records() / "packing");
   const std::vector<std::string> regraded = note_filled_lines();
   store_uploads(judged);
   const LostDecisions lost = remember(decisions, before);

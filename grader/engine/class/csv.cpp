@@ -6,7 +6,7 @@
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/csv.hpp>
-#include <grader/engine/submission/encoding.hpp>
+#include <grader/engine/submission/code_page_repair.hpp>
 #include <grader/engine/submission/source_text.hpp>
 #include <grader/report/printable.hpp>
 
@@ -46,6 +46,18 @@ char separator_of(const std::string& text, const CsvRow& headings) {
   return std::max({',', ';', '\t'}, [&](char a, char b) { return rank(a) < rank(b); });
 }
 
+std::string text_of_sheet(const std::filesystem::path& file, const std::string& encoding) {
+  const auto has_zero = [](const std::string& text) { return text.find('\0') != text.npos; };
+  const std::string bytes = read_text(file);
+  std::optional<std::string> text = to_utf8(bytes);
+  if (!text || has_zero(*text)) text = to_utf8(bytes, encoding_of_files(encoding));
+  if (!text && !has_zero(bytes))
+    throw UsageError(encoding.empty() ? say("class.encoding-unknown", file.string())
+                                      : say("class.encoding-wrong", file.string(), encoding));
+  if (!text || has_zero(as_source(*text))) throw UsageError(say("class.no-csv", file.string()));
+  return as_source(*text);
+}
+
 }  // namespace
 
 std::string csv_quoted(const std::string& text) {
@@ -71,11 +83,10 @@ std::string csv_of(const CsvTable& table) {
 }
 
 CsvTable read_csv(std::string_view text, char separator) {
-  if (text.starts_with(utf8_mark)) text.remove_prefix(utf8_mark.size());
   std::vector<CsvRow> rows(1, CsvRow(1));
   bool is_quoted = false;
   char before = 0;
-  for (const char c : text) {
+  for (const char c : without_utf8_mark(text)) {
     if (c == '"') {
       if (!is_quoted && before == '"') rows.back().back() += c;  // "" inside quotes is one quote
       is_quoted = !is_quoted;
@@ -93,16 +104,11 @@ CsvTable read_csv(std::string_view text, char separator) {
 }
 
 CsvTable read_table(const std::filesystem::path& file, const std::string& encoding,
-                    const std::vector<std::string>& known, const CsvRow& headings,
-                    CsvTable* titles) {
+                    const CsvRow& headings, CsvTable* titles) {
   const std::string too_large = say("class.no-table", file.string(), table_bytes_max >> 20U);
   if (!std::filesystem::is_regular_file(file) || std::filesystem::file_size(file) > table_bytes_max)
     throw UsageError(too_large);
-  std::string text = as_source(read_text(file));
-  if (text.find('\0') != std::string::npos) throw UsageError(say("class.no-csv", file.string()));
-  if (!is_valid_utf8(text))
-    text = to_utf8(text, choose_encoding(text, Saved::text, encoding, file.string(), known))
-               .value_or("");
+  std::string text = text_of_sheet(file, encoding);
   if (text.starts_with("sep=")) text.erase(0, text.find('\n') + 1);  // a hint for Excel
   CsvTable table = read_csv(text, separator_of(text, headings));
   if (table.empty() || std::count(text.begin(), text.end(), '"') % 2 != 0)

@@ -26,10 +26,8 @@ Decisions::Decisions(std::filesystem::path file, const Lab& lab, const ClassRows
       learners_(learners),
       written_parts_(written_parts),
       table_(1, decision_headings) {
-  std::vector<std::string> names;
-  for (const auto& [key, row] : learners) names.push_back(row.name);
   if (std::filesystem::exists(file_))
-    table_ = read_table(file_, encoding, names, decision_headings, &titles_);
+    table_ = read_table(file_, encoding, decision_headings, &titles_);
   for (const std::string& heading : decision_headings)
     if (column_in(table_.front(), heading) == table_.front().size())
       throw UsageError(say("class.decisions-column", file_.string(), heading));

@@ -2,7 +2,9 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/text.hpp>
 #include <grader/engine/class/feedback.hpp>
+#include <grader/engine/package/pack.hpp>
 #include <grader/report/formats/report.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/receipt.hpp>
@@ -11,44 +13,25 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cstdint>
 
 namespace grader {
 namespace {
 
-std::uint32_t zip_checksum(const std::string& bytes) {
-  constexpr std::uint32_t polynomial = 0xEDB88320;  // CRC-32
-  std::uint32_t sum = ~0U;
-  for (const char byte : bytes) {
-    sum ^= static_cast<unsigned char>(byte);
-    for (int bit = 0; bit < 8; ++bit) sum = (sum >> 1U) ^ ((sum & 1U) * polynomial);
-  }
-  return ~sum;
-}
-
-std::string zip_u16(std::size_t value) {
-  return {static_cast<char>(value), static_cast<char>(value >> 8U)};
-}
-std::string zip_u32(std::size_t value) { return zip_u16(value) + zip_u16(value >> 16U); }
-
-// Writes an uncompressed zip file (PKWARE's APPNOTE, section 4.3). An external archiver would add
-// timestamps, and the output would no longer be reproducible.
-std::string stored_zip(const std::map<std::string, std::string>& files) {
-  const std::string version = zip_u16(20);
-  const std::string utf8_and_stored = zip_u16(0x800) + zip_u16(0);
-  const std::string start_of_1980 = zip_u16(0) + zip_u16(0x21);
-  const std::string no_attributes(10, '\0');
-  std::string entries;
-  std::string directory;
+// Returns the bytes of a zip of these files. `scratch` is a folder that this function may replace.
+std::string zip_of(const std::map<std::string, std::string>& files,
+                   const std::filesystem::path& scratch) {
+  std::filesystem::remove_all(scratch);
+  std::filesystem::create_directories(scratch / "files");
+  std::vector<std::string> names;
   for (const auto& [name, text] : files) {
-    std::string head = version + utf8_and_stored + start_of_1980 + zip_u32(zip_checksum(text));
-    head += zip_u32(text.size()) + zip_u32(text.size()) + zip_u16(name.size()) + zip_u16(0);
-    directory += "PK\1\2" + version + head + no_attributes + zip_u32(entries.size()) + name;
-    entries += "PK\3\4" + head + name + text;
+    write_text(scratch / "files" / name, text);
+    names.push_back(name);
   }
-  const std::string counts = zip_u32(0) + zip_u16(files.size()) + zip_u16(files.size());
-  return entries + directory + "PK\5\6" + counts + zip_u32(directory.size()) +
-         zip_u32(entries.size()) + zip_u16(0);
+  pack(scratch / "files", names, std::filesystem::absolute(scratch / "packed.zip"),
+       Archive::undated_zip);
+  std::string bytes = read_text(scratch / "packed.zip");
+  std::filesystem::remove_all(scratch);
+  return bytes;
 }
 
 // The learner's name, made safe for a feedback file's name. Canvas and Moodle split that name at
@@ -100,15 +83,15 @@ std::string learner_report(const ClassRow& row) {
   return text + "\n\n" + row.findings;
 }
 
-std::string feedback_zip(const GradedRows& rows) {
+std::string feedback_zip(const GradedRows& rows, const std::filesystem::path& scratch) {
   std::map<std::string, std::string> files;
   for (const ClassRow* row : rows) {
     if (row->reply_to.empty()) continue;
     const std::string report = learner_report(*row);
     files[addressee(*row) + row->reply_to] =
-        row->reply_to.ends_with(".zip") ? stored_zip({{"report.txt", report}}) : report;
+        row->reply_to.ends_with(".zip") ? zip_of({{"report.txt", report}}, scratch) : report;
   }
-  return stored_zip(files);
+  return zip_of(files, scratch);
 }
 
 }  // namespace grader

@@ -6,12 +6,12 @@
 // Interface:
 //   findings_of(course, run, dropped)   what the tests found in one upload
 //   learner_report(row)                 the learner's name, grade and remark, then the findings
-//   feedback_zip(rows)                  a zip with the report of each row that has a `reply_to`,
+//   feedback_zip(rows, scratch)         a zip with the report of each row that has a `reply_to`,
 //                                       named so that Canvas and Moodle deliver it
 //                                       (docs/decisions/0061)
 //
 // Invariant: the same rows give the same bytes.
-// Thread rule: pure.
+// Thread rule: pure, except that feedback_zip() creates and removes the folder `scratch`.
 #pragma once
 
 #include <grader/engine/class/grade_import.hpp>
@@ -20,6 +20,6 @@ namespace grader {
 
 std::string findings_of(const Course& course, RunResult run, const std::set<std::string>& dropped);
 std::string learner_report(const ClassRow& row);
-std::string feedback_zip(const GradedRows& rows);
+std::string feedback_zip(const GradedRows& rows, const std::filesystem::path& scratch);
 
 }  // namespace grader

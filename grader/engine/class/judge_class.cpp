@@ -2,15 +2,20 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/encoding.hpp>
+#include <grader/course/text.hpp>
 #include <grader/engine/class/class_intake.hpp>
 #include <grader/engine/class/dependencies.hpp>
+#include <grader/engine/class/guessed_encodings.hpp>
 #include <grader/engine/class/hints_taken.hpp>
 #include <grader/engine/class/judge_class.hpp>
 #include <grader/engine/class/other_tests.hpp>
 #include <grader/engine/judge/score.hpp>
 #include <grader/engine/os/file_lock.hpp>
+#include <grader/engine/submission/code_page_repair.hpp>
 #include <grader/engine/submission/stamp.hpp>
 #include <grader/engine/teacher/teacher.hpp>
+#include <grader/report/tally.hpp>
 #include <grader/report/told.hpp>
 
 #include <algorithm>
@@ -23,6 +28,11 @@ namespace {
 bool has_fault(const TaskResult& task) {
   return std::any_of(task.tests.begin(), task.tests.end(),
                      [](const TestResult& test) { return test.verdict == Verdict::grader_error; });
+}
+
+bool has_unreadable_text(const RunResult& run) {
+  return std::ranges::any_of(
+      tests_of(run), [](const TestResult* test) { return has(test->message, utf8_replacement); });
 }
 
 // The assignment may have lost a task since.
@@ -71,7 +81,7 @@ class ClassJudge {
              const ClassPlan& plan)
       : course_(course),
         counted_(without_tests(course, request, plan.dropped)),
-        assignment_(plan.assignment),
+        plan_(plan),
         request_(request),
         records_(std::move(records)),
         judge_one_(std::move(judge_one)),
@@ -84,13 +94,16 @@ class ClassJudge {
 
   JudgedHandedIn result_of(const HandedIn& submission) {
     const fs::path record = records_ / (submission.key() + ".json");
-    Submission taken = take_in_one(course_, request_.tests, assignment_, submission);
-    const std::string fingerprint = fingerprint_of(taken);
+    Submission taken = take_in_one(course_, request_.tests, plan_.assignment, submission);
+    const bool is_forgotten = forgotten_.contains(fingerprint_of(taken));
+    const std::string fingerprint = identify_and_decode(taken);
     JudgedHandedIn judged{submission, read_judgement(record), true};
-    if (judged.judgement.submission != fingerprint || forgotten_.contains(fingerprint))
+    const bool is_readable_now =
+        fingerprint_of(taken) != fingerprint && has_unreadable_text(judged.judgement.run);
+    if (judged.judgement.submission != fingerprint || is_forgotten || is_readable_now)
       judged.judgement = {};
     if (taken.refusal.empty() && taken.refused_tasks.empty()) judged.files = taken.files;
-    if (assignment_ != nullptr) {
+    if (plan_.assignment != nullptr) {
       judged.written = std::move(taken.written);
       store_copies(judged.written, records_ / "answers");
     }
@@ -129,6 +142,15 @@ class ClassJudge {
   }
 
  private:
+  // Returns the fingerprint from before --encoding applies, so the flag makes no upload new.
+  std::string identify_and_decode(Submission& taken) const {
+    const std::string guessed = guessed_encoding(taken, plan_.published);
+    taken = decoded_for_display(std::move(taken), guessed);
+    std::string fingerprint = fingerprint_of(taken);
+    taken = decoded_for_display(std::move(taken), plan_.encoding);
+    return fingerprint;
+  }
+
   const std::string& own_stamp() {
     std::set<const Lab*> labs;
     for (const Test* test : request_.tests) labs.insert(&course_.lab_of(course_.task_of(*test)));
@@ -153,7 +175,7 @@ class ClassJudge {
 
   const Course& course_;
   const Course counted_;
-  const Assignment* const assignment_;
+  const ClassPlan& plan_;
   const Request& request_;
   const fs::path records_;
   const JudgeOne judge_one_;

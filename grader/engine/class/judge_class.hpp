@@ -41,6 +41,8 @@ struct ClassPlan {
   std::set<std::string> again;    // keys of submissions whose files are judged anew
   std::set<std::string> dropped;  // tests that leave their points to the others of their task
   const Assignment* assignment = nullptr;  // null if labs or tasks are graded
+  std::string encoding = {};             // of learners' file names and answers that are not UTF-8
+  std::set<std::string> published = {};  // the fingerprints of the published uploads
 };
 
 // The lab of these tests. For an assignment, or tests of several labs, one without a folder that

@@ -24,7 +24,7 @@ std::string fingerprint_of_output(const std::string& text) {
 }  // namespace
 
 ClassOutputs outputs_of(const Course& course, const Lab& lab, const Ledger& ledger,
-                        const ImportPlan& plan) {
+                        const ImportPlan& plan, const fs::path& scratch) {
   ClassOutputs outputs;
   outputs.absent = plan.worksheet.empty()
                        ? attendance(ledger.roster, ledger.rows).absent
@@ -42,7 +42,8 @@ ClassOutputs outputs_of(const Course& course, const Lab& lab, const Ledger& ledg
   if (plan.platform.empty()) return outputs;
   outputs.grades = grade_import(plan, ledger.rows);
   files[plan.platform + ".csv"] = outputs.grades.text;
-  if (plan.platform != "blackboard") files["feedback.zip"] = feedback_zip(outputs.grades.rows);
+  if (plan.platform != "blackboard")
+    files["feedback.zip"] = feedback_zip(outputs.grades.rows, scratch);
   return outputs;
 }
 

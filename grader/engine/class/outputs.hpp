@@ -5,7 +5,7 @@
 // gradebook's import file, and the learners' reports.
 //
 // Interface:
-//   outputs_of(course, lab, ledger, plan)   generates all these files from the ledger
+//   outputs_of(course, lab, ledger, ..)     generates all these files from the ledger
 //   save_edits(folder, written, files)      copies to edited/ each file that is about to be
 //                                           replaced or removed, if somebody has changed it
 //   replace_outputs(folder, written, files) writes `files`, and removes obsolete outputs
@@ -32,7 +32,7 @@ struct SavedEdits {
 };
 
 ClassOutputs outputs_of(const Course& course, const Lab& lab, const Ledger& ledger,
-                        const ImportPlan& plan);
+                        const ImportPlan& plan, const std::filesystem::path& scratch);
 SavedEdits save_edits(const std::filesystem::path& folder, Fingerprints written,
                       const OutputFiles& files);
 Fingerprints replace_outputs(const std::filesystem::path& folder, const Fingerprints& written,

@@ -2,10 +2,10 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/encoding.hpp>
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/engine/class/ledger.hpp>
 #include <grader/engine/class/whole_export.hpp>
-#include <grader/engine/submission/encoding.hpp>
 #include <grader/engine/submission/file_name.hpp>
 #include <grader/report/printable.hpp>
 
@@ -62,27 +62,36 @@ bool has_same_learners(const ClassRows& rows, const std::vector<HandedIn>& submi
   return 2 * shared > std::min(rows.size(), submissions.size());
 }
 
+// An export that is not all UTF-8 may still have names in UTF-8, which stay. But a pair of bytes in
+// an encoding such as GBK can be a character of UTF-8 too. So if `encoding` reads a name as no more
+// characters than UTF-8 does, the encoding that the teacher has named applies.
+std::optional<std::string> decoded_name(const std::string& name, const std::string& encoding) {
+  std::optional<std::string> text = to_utf8(name, encoding);
+  if (is_valid_utf8(name) && (!text || character_count(*text) > character_count(name))) return name;
+  return text;
+}
+
 }  // namespace
 
-std::string decode_names(std::vector<HandedIn>& submissions, const std::string& asked,
-                         const std::string& source) {
-  std::string evidence;
-  for (const HandedIn& one : submissions) evidence += words_outside_utf8(one.name + "\n");
-  if (evidence.empty() && asked.empty()) return "";
-  const std::string encoding = choose_encoding(evidence, Saved::names, asked, source);
+void decode_names(std::vector<HandedIn>& submissions, const std::string& encoding,
+                  const std::string& source) {
+  if (std::ranges::all_of(submissions, is_valid_utf8, &HandedIn::name)) return;
   std::set<std::string> keys;
-  bool has_changed = false;
   for (HandedIn& one : submissions) {
-    const std::string name = decoded_words(one.name, encoding);
-    has_changed = has_changed || name != one.name;
-    one.name = name;
+    const std::optional<std::string> name = decoded_name(one.name, encoding);
+    if (!name) {
+      const std::string place = say("class.encoding-name", one_line(one.name), source);
+      throw UsageError(encoding.empty() ? say("class.encoding-unknown", place)
+                                        : say("class.encoding-wrong", place, encoding));
+    }
+    one.name = *name;
     for (Upload& upload : one.uploads)
-      if (one.uploads.size() == 1) upload.name = decoded_words(upload.name, encoding);
-    for (std::string& older : one.superseded) older = decoded_words(older, encoding);
+      if (one.uploads.size() == 1)
+        upload.name = decoded_name(upload.name, encoding).value_or(upload.name);
+    for (std::string& older : one.superseded) older = decoded_name(older, encoding).value_or(older);
     if (!keys.insert(one.key()).second)
-      throw UsageError(say("class.encoding-twice", source, one_line(name)));
+      throw UsageError(say("class.encoding-twice", source, one_line(one.name)));
   }
-  return has_changed ? encoding : "";
 }
 
 void require_separate_learners(const Lab& lab, const std::vector<HandedIn>& submissions) {

@@ -5,8 +5,9 @@
 // submissions: the encoding of the names, whether they are Canvas' names, and the results folder.
 //
 // Interface:
-//   decode_names(submissions, asked, source)
-//       converts all names from one encoding to UTF-8. Returns that encoding, or "" if none changed
+//   decode_names(submissions, encoding, source)
+//       converts the learners' names to UTF-8. Throws a UsageError if a name is neither in UTF-8
+//       nor in `encoding`, because a row's key may depend on the name
 //   require_separate_learners(lab, submissions)
 //       throws UsageError if names like a_1_2_b were probably misread as Canvas names, so that
 //       several learners were merged into one user
@@ -24,8 +25,8 @@
 
 namespace grader {
 
-std::string decode_names(std::vector<HandedIn>& submissions, const std::string& asked,
-                         const std::string& source);
+void decode_names(std::vector<HandedIn>& submissions, const std::string& encoding,
+                  const std::string& source);
 void require_separate_learners(const Lab& lab, const std::vector<HandedIn>& submissions);
 std::filesystem::path results_beside(std::filesystem::path source, const std::string& what);
 std::filesystem::path results_of_assignment(const std::filesystem::path& source,

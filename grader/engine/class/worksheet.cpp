@@ -38,7 +38,7 @@ bool has_moved_columns(const CsvRow& head) {
 }  // namespace
 
 CsvTable read_worksheet(const std::filesystem::path& file, const std::string& column,
-                        const std::string& encoding, const std::vector<std::string>& known) {
+                        const std::string& encoding) {
   const CsvRow headings = {column,
                            "Identifier",
                            "Full name",
@@ -52,7 +52,7 @@ CsvTable read_worksheet(const std::filesystem::path& file, const std::string& co
                            "Last modified (submission)",
                            "Last modified (grade)",
                            "Feedback comments"};
-  CsvTable table = read_table(file, encoding, known, headings);
+  CsvTable table = read_table(file, encoding, headings);
   if (has_moved_columns(table.front())) throw UsageError(say("class.moved-columns", file.string()));
   for (CsvRow& cells : table) {
     for (std::string& cell : cells) cell = without_margins(cell);

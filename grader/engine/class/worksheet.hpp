@@ -50,7 +50,7 @@ class Worksheet {
 };
 
 CsvTable read_worksheet(const std::filesystem::path& file, const std::string& column,
-                        const std::string& encoding, const std::vector<std::string>& known);
+                        const std::string& encoding);
 std::string worksheet_comment(const ClassRow& row);
 
 }  // namespace grader

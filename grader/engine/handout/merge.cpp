@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/encoding.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/merge.hpp>
 #include <grader/engine/os/os.hpp>
@@ -105,7 +106,7 @@ std::optional<std::string> merge_lines(const fs::path& scratch, const std::strin
 
 MergedSource merge_starter(const fs::path& scratch, const std::string& mine,
                            const std::vector<std::string>& older, const std::string& newer) {
-  const std::string byte_order_mark = mine.starts_with("\xEF\xBB\xBF") ? mine.substr(0, 3) : "";
+  const std::string byte_order_mark(mine.starts_with(utf8_mark) ? utf8_mark : "");
   const std::string plain = with_lf(mine.substr(byte_order_mark.size()));
   const MergedSource merged = merge_plain_text(scratch, plain, older, newer);
   if (merged.text == plain) return {mine, merged.is_complete};

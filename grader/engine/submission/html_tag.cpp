@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/encoding.hpp>
 #include <grader/course/text.hpp>
-#include <grader/engine/submission/encoding.hpp>
 #include <grader/engine/submission/html_tag.hpp>
 
 #include <algorithm>

@@ -1,34 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/encoding.hpp>
 #include <grader/course/sha256.hpp>
 #include <grader/course/syntax/lexer.hpp>
-#include <grader/engine/submission/encoding.hpp>
 #include <grader/engine/submission/source_text.hpp>
 
 #include <algorithm>
 
 namespace grader {
-namespace {
-
-// Detects UTF-16 by a byte order mark, or by the zero bytes of the first two characters. Returns
-// the encoding's name, or null if the text is not UTF-16.
-const char* utf16_of(std::string_view bytes) {
-  if (bytes.size() < 4) return nullptr;
-  if (bytes.starts_with("\xff\xfe") || (bytes[1] == 0 && bytes[3] == 0)) return "UTF-16LE";
-  if (bytes.starts_with("\xfe\xff") || (bytes[0] == 0 && bytes[2] == 0)) return "UTF-16BE";
-  return nullptr;
-}
-
-}  // namespace
 
 std::string as_source(std::string_view bytes) {
-  static constexpr std::string_view mark = "\xef\xbb\xbf";
-  const char* const encoding = utf16_of(bytes);
-  std::string saved(bytes);
-  if (encoding != nullptr)
-    saved = to_utf8(saved.substr(0, saved.size() / 2 * 2), encoding).value_or(saved);
-  while (saved.starts_with(mark)) saved.erase(0, mark.size());
+  std::string saved(without_utf8_mark(to_utf8(bytes).value_or(std::string(bytes))));
   while (saved.ends_with('\0') || saved.ends_with('\x1a')) saved.pop_back();
   std::string text;
   for (std::size_t i = 0; i < saved.size(); ++i) {

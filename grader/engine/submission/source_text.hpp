@@ -4,9 +4,10 @@
 // Normalises the text of a source file, so that it does not matter how an editor has saved it.
 //
 // Interface:
-//   as_source(bytes)       converts UTF-16 to UTF-8 and line endings to LF, and removes a byte
-//                          order mark and trailing padding. The check for forbidden code (the gate)
-//                          and the compiler then see the same lines
+//   as_source(bytes)       converts to UTF-8 if a byte order mark names the encoding; other bytes
+//                          pass through. Converts line endings to LF, and removes the mark and
+//                          trailing padding. The check for forbidden code (the gate) and the
+//                          compiler then see the same lines
 //   is_same_code(a, b)     are two such texts equal, ignoring white space?
 //
 // Thread rule: pure.

@@ -246,7 +246,6 @@ Submission unless_refused(Submission submission) {
 
 Submission submission_of(const Course& course, const std::vector<const Test*>& tests,
                          std::vector<Entry> entries) {
-  const std::string names = encoding_of_names(entries);
   const std::set<const Assignment*> with_written = with_written_part(course, tests);
   const std::vector<Entry> all = with_written.empty() ? std::vector<Entry>() : entries;
   const std::string stamp = stamp_among(entries);
@@ -261,7 +260,7 @@ Submission submission_of(const Course& course, const std::vector<const Test*>& t
   submission.stamp = stamp;
   take_answers(course, with_written, all, submission);
   note_given_reference(course, tests, submission);
-  return repaired(std::move(submission), names);
+  return repaired(std::move(submission));
 }
 
 Submission take_submission(const Course& course, const std::vector<const Test*>& tests,

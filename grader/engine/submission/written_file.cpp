@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/encoding.hpp>
 #include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/submission/embedded_pictures.hpp>
-#include <grader/engine/submission/encoding.hpp>
 #include <grader/engine/submission/file_name.hpp>
 #include <grader/engine/submission/html_text.hpp>
 #include <grader/engine/submission/source_text.hpp>
@@ -35,26 +35,21 @@ std::string checksum_of_bytes(std::string_view bytes) {
   return hash.hex();
 }
 
-std::string as_prose(const std::string& bytes) {
-  const std::string text = as_source(bytes);
-  if (is_valid_utf8(text)) return printable(text);
-  const std::vector<TextReading> readings = readings_of(text, Saved::text);
-  return printable(readings.empty() ? text : readings.front().text);
-}
-
 // Fills in the file's text, and returns the pictures that were embedded in it. A file over the size
 // limit is read only if it fits the limit without those pictures. Such a file keeps the checksum of
-// its raw bytes.
+// its raw bytes. A text in an unknown encoding keeps its bytes, for the copy and for the checksum.
 std::vector<WrittenFile> read_as_text(bool is_small, WrittenFile& file) {
   if (!is_small && !has(file.bytes, "data:image/")) return {};
-  const std::string source = as_prose(file.bytes);
+  const std::string saved = as_source(file.bytes);
+  const std::string source = printable(saved);
   std::string text = source;
   std::vector<WrittenFile> pictures = take_pictures(text);
   if (!is_small && text.size() > file_bytes_max) return {};
   file.kind = has_ending_among(file.name, " md markdown ") ? "markdown" : "text";
   file.text = has_ending_among(file.name, " html htm ") ? text_of_html(text) : text;
-  if (is_small) file.checksum = checksum_of_bytes(source);
-  file.bytes = "\xEF\xBB\xBF" + source;  // the BOM tells a browser that this is UTF-8
+  const bool is_utf8 = is_valid_utf8(saved);
+  if (is_small) file.checksum = checksum_of_bytes(is_utf8 ? source : saved);
+  file.bytes = is_utf8 ? std::string(utf8_mark) + source : saved;
   return pictures;
 }
 

@@ -155,7 +155,7 @@ TEST_CASE("Moodle's worksheet is filled in for each member of a group, in any la
                                 "Teilnehmer/in6,B,Team_1,,\nTeilnehmer/in7,C,Team 2,,\n"
                                 "Teilnehmer/in18,D,Team 3,,\n");
   ImportPlan plan = import_for("moodle");
-  plan.worksheet = read_table(folder / "sheet.csv", "", {});
+  plan.worksheet = read_table(folder / "sheet.csv", "");
   plan.column = "Bewertung";
   const GradeImport groups = grade_import(plan, {{"a", graded_row("moodle", "Team 1", "7", "90")},
                                                  {"b", graded_row("moodle", "Gone", "18", "50")}});

@@ -92,8 +92,7 @@ TEST_CASE("finding: a task's file is found in any folder") {
     INFO(name);
     const Submission submission = found_in({{name, solved(box_place)}, {"notes.txt", "hello"}});
     CHECK(is_clean(submission));
-    const bool is_gbk = name.starts_with("\xd7");
-    CHECK(submission.receipt.taken.at(box_place) == (is_gbk ? "作/" + box_place : name));
+    CHECK(submission.receipt.taken.at(box_place) == name);
   }
 }
 
@@ -142,7 +141,7 @@ TEST_CASE("finding: the text is the same, however an editor has saved it") {
   const std::string right = "// Mine.\n#pragma once\nint mine;\n";
   for (const std::string& saved :
        {"\xef\xbb\xbf" + right, with_line_ends(right, "\r\n"), with_line_ends(right, "\r"),
-        "\xff\xfe" + in_utf16(with_line_ends(right, "\r\n"), true), in_utf16(right, true),
+        "\xff\xfe" + in_utf16(with_line_ends(right, "\r\n"), true),
         "\xfe\xff" + in_utf16(right, false), right + "\x1a", right + std::string(9, '\0')})
     CHECK(found_in({{"box.hpp", saved}}).files.at(box_place) == right);
 }

@@ -88,7 +88,8 @@ def test_every_file_is_shown_or_listed(graded, essay, tmp_path):
 def test_moodles_online_text_is_an_answer(graded, essay, tmp_path):
     results = graded(write(tmp_path / "in", {
         "Dev Dutt_204_assignsubmission_onlinetext/onlinetext.html": "<p>1. Order.</p><p>2. No null.</p>",
-        "Zoë Öst_205_assignsubmission_file/Antwort.txt": "Größe zählt, und die Box ändert sich.".encode("cp1252")}))
+        "Zoë Öst_205_assignsubmission_file/Antwort.txt": "Größe zählt, und die Box ändert sich.".encode("cp1252")}),
+        "--encoding", "CP850")
     assert "1. Order.\n2. No null." in results.card("204") and "Größe zählt" in results.card("205")
 
 

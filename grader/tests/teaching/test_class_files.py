@@ -13,17 +13,12 @@ from classroom import BOX, GOOD, LEAKS, rar_of, write, zip_of
 DOCX = zip_of({"word/document.xml": "<document/>"})
 
 
-@pytest.mark.parametrize("code_page, names, is_clear", [
-    ("gbk", "张三 李四 谢强", True), ("cp437", "Müller Möller", True), ("cp866", "Иванов Петрова", True),
-    ("big5", "許功蓋 陳小明", True), ("cp932", "山田 鈴木", True), ("cp949", "김민수 이영희", False),
-    ("cp852", "Michał Paweł", False), ("cp737", "Νίκος Μαρία", False),
-    ("cp857", "Çağdaş Gülşen", False), ("cp775", "Jānis Māra", False)])
-def test_names_in_a_code_page_are_read_or_asked_about(judge, tmp_path, code_page, names, is_clear):
+@pytest.mark.parametrize("code_page, names", [
+    ("gbk", "张三 李四 谢强"), ("cp437", "Müller Möller"), ("cp866", "Иванов Петрова"), ("big5", "許功蓋 陳小明"),
+    ("cp932", "山田 鈴木"), ("cp949", "김민수 이영희"), ("cp852", "Michał Paweł"), ("cp737", "Νίκος Μαρία")])
+def test_names_in_a_code_page_need_the_flag(judge, tmp_path, code_page, names):
     source = write(tmp_path / "in.zip", zip_of({f"{name}/notes.md": "" for name in names.split()}, code_page))
-    if is_clear:
-        assert set(judge(source).scores) == set(names.split())
-    else:
-        assert "--encoding" in judge(source, status=2).said
+    assert f"in {source} is not in UTF-8. Name its encoding with --encoding" in judge(source, status=2).said
     assert set(judge(source, "--encoding", code_page).scores) == set(names.split())
     assert "cannot be read as" in judge(source, "--encoding", "none", status=2).said
 
@@ -41,7 +36,7 @@ def test_a_class_from_chinese_windows(judge, tmp_path):
         "王五.hpp": (GOOD.replace("delete pointer_;", "delete pointer_；").encode("gbk"), "", "compile"),
         "名单.xlsx": (DOCX, "", "among others: 名单.xlsx")}
     source = write(tmp_path / "in.zip", zip_of({"一班/" + name: row[0] for name, row in expected.items()}, "gbk"))
-    results = judge(source, "--roster", write(tmp_path / "roster.csv", "姓名\n张三\n张\n"))
+    results = judge(source, "--encoding", "GBK", "--roster", write(tmp_path / "roster.csv", "姓名\n张三\n张\n"))
     assert results.scores == {name: row[1] for name, row in expected.items()}
     for name, note in results.column("note").items():
         assert expected[name][2] in note and bool(note) == bool(expected[name][2]), name

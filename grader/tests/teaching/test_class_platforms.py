@@ -92,7 +92,7 @@ def test_a_term_on_moodle(moodle):
     assert "A_11_assignsubmission_file/report.txt" in zipfile.ZipFile(results.folder / "feedback.zip").namelist()
     clean = results.table("moodle.csv")
     for saved in (("cp1252", ","), ("cp1252", ";"), ("utf-8", ";"), ("utf-16", "\t")):
-        assert moodle(folders, csv_of(sheet, *saved)).table("moodle.csv") == clean
+        assert moodle(folders, csv_of(sheet, *saved), "--encoding", "CP1252").table("moodle.csv") == clean
     for top, status in (("10", 2), ("100", 0)):
         other = csv_of([{**line, "Maximum grade": top + ".00"} for line in sheet])
         assert f"maximum grade is {top}," in moodle(folders, other, status=status).said
@@ -102,7 +102,7 @@ def test_a_term_on_moodle(moodle):
     sheet[0] = {**clean[0], "Grade": "15.00"}
     folders.update(A_11=LEAKS, D_14=GOOD)
     results.decide("11", remark="a < b")
-    said = moodle(folders, csv_of(sheet, "cp1252"), "--publish", "--reviewed", "13,15").said
+    said = moodle(folders, csv_of(sheet), "--publish", "--reviewed", "13,15").said
     assert results.gradebook() == {"11": "10", "12": "15", "13": "15", "15": "15"}
     assert "replaces Moodle's grade 5.00" in said and results.column("review")["14"] == "unlisted"
     comments = {line["Full name"]: line["Feedback comments"] for line in results.table("moodle.csv")}
@@ -115,7 +115,7 @@ def test_a_worksheet_in_chinese(moodle):
     line = {"标识符": "参与者11", "全名": "张三", "成绩": "", "最高成绩": "15.00"}
     assert "--column" in moodle({"张三_11": GOOD}, csv_of([line]), status=2).said
     for encoding in ("utf-8-sig", "gbk"):
-        results = moodle({"张三_11": GOOD}, csv_of([line], encoding), "--column", "成绩")
+        results = moodle({"张三_11": GOOD}, csv_of([line], encoding), "--column", "成绩", "--encoding", "GBK")
         assert results.table("moodle.csv") == [{**line, "成绩": "15"}] and "drafts are not marked" in results.said
 
 

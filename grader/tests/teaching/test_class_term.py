@@ -108,7 +108,7 @@ def test_decisions_survive_a_spreadsheet_and_mistakes_change_nothing(judge, tmp_
     file = results.folder / "decisions.csv"
     for saved in (("cp1252", ";"), ("utf-16", "\t")):
         write(file, csv_of(rows, *saved))
-        assert judge(source).scores == scores
+        assert judge(source, "--encoding", "CP1252").scores == scores
     for mistake, advice in (({"score": "12.05.2026"}, "row 2"), ({"score": "-1"}, "not a score"),
                             ({"score": "16"}, "maximum is 15"), ({"decision": "ok"}, "not a decision"),
                             ({"submission": "Zoë"}, "more than one"), ({"key": ""}, "No submission"),
