@@ -118,6 +118,11 @@ if(PATINA_BOOST_CONTEXT)
   list(TRANSFORM wrapped PREPEND "LINKER:--wrap=")
   target_link_options(patina_explorer INTERFACE ${wrapped})
 
+  # A program explores only if explored_programs.cmake has found all its code instrumented.
+  include("${CMAKE_CURRENT_LIST_DIR}/explored_programs.cmake")
+  target_link_options(patina_explorer INTERFACE
+      "$<$<NOT:$<BOOL:$<TARGET_PROPERTY:PATINA_IS_CHECKED>>>:LINKER:--defsym=patina_has_unseen_code=__tsan_init>")
+
   # Without -fno-builtin, GCC would inline memcpy and similar functions after it has instrumented the code, and the
   # explorer would miss those accesses. The explorer would also miss the accesses of the precompiled std::string in
   # libstdc++.so, which is not instrumented. With _GLIBCXX_ASSERTIONS, std::string is compiled as part of the test
@@ -149,5 +154,6 @@ if(PATINA_INSTALL)
                                 INSTALL_DESTINATION "${package}" PATH_VARS database)
   write_basic_package_version_file(patina-config-version.cmake COMPATIBILITY SameMajorVersion)
   install(FILES "${CMAKE_CURRENT_BINARY_DIR}/patina-config.cmake"
-          "${CMAKE_CURRENT_BINARY_DIR}/patina-config-version.cmake" DESTINATION "${package}")
+          "${CMAKE_CURRENT_BINARY_DIR}/patina-config-version.cmake"
+          "${CMAKE_CURRENT_LIST_DIR}/explored_programs.cmake" DESTINATION "${package}")
 endif()

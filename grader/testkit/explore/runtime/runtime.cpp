@@ -17,6 +17,10 @@
 #include "statics.hpp"
 #include "storage.hpp"
 
+// The linker defines this symbol in a program that may have code that is not instrumented
+// (cmake/explored_programs.cmake).
+extern "C" [[gnu::weak]] void patina_has_unseen_code();
+
 namespace testkit::explore {
 namespace {
 
@@ -38,8 +42,19 @@ void on_terminate() {
                 "exception left a noexcept function");
 }
 
+void require_instrumented_program() {
+  if (patina_has_unseen_code == nullptr) return;
+  std::fputs(
+      "The explorer can't see all the code of this program, and would miss data races. Link "
+      "patina::instrumented to the executable itself, and to each library with code under test.\n",
+      stderr);
+  std::fflush(nullptr);
+  std::_Exit(EXIT_FAILURE);
+}
+
 constexpr Runtime the_runtime{.begin_exploration =
                                   [] {
+                                    require_instrumented_program();
                                     note_home_stack();
                                     prepare_storage();
                                     old_terminate = std::set_terminate(on_terminate);
@@ -51,6 +66,9 @@ constexpr Runtime the_runtime{.begin_exploration =
                                     forget_statics();
                                   },
                               .end_exploration = [] { std::set_terminate(old_terminate); }};
+
+// If no file of the program is instrumented, nothing calls __tsan_init.
+[[gnu::constructor(101)]] void connect_runtime() { runtime = &the_runtime; }
 
 }  // namespace
 
