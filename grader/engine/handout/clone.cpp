@@ -4,6 +4,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/machine_error.hpp>
 #include <grader/course/manifest.hpp>
+#include <grader/course/starters/added_files.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/clone.hpp>
 #include <grader/engine/handout/repository.hpp>
@@ -21,6 +22,12 @@ Clone::Paths zero_separated(const std::string& output) {
   std::istringstream stream(output);
   for (std::string path; std::getline(stream, path, '\0');) paths.insert(path);
   return paths;
+}
+
+// May an #include of `name` in the file `user` find `file`? Each lab's src/ is on the include path.
+bool may_be_included(const std::string& file, const fs::path& user, const std::string& name) {
+  return file == (user.parent_path() / name).lexically_normal().generic_string() ||
+         file.ends_with("/src/" + name);
 }
 
 }  // namespace
@@ -139,9 +146,37 @@ bool Clone::commit_index(const std::string& message, const std::string& other_pa
   return true;
 }
 
+// The build compiles every .cpp file in a lab's src/, and whatever the learner's files include.
+Clone::Paths Clone::untracked_code() {
+  Paths unused = zero_separated(run({"ls-files", "-z", "--others", "--exclude-standard", "labs"}));
+  Paths used;
+  const Paths tracked =
+      zero_separated(run({"ls-files", "-z", "labs/*/src/*", "labs/*/my_tests/*"}));
+  Words waiting(tracked.begin(), tracked.end());
+  const auto take = [&](const auto& is_used) {
+    for (const std::string& file : Paths(unused)) {
+      if (!is_used(file)) continue;
+      waiting.push_back(file);
+      used.insert(unused.extract(file));
+    }
+  };
+  take([](const std::string& file) {
+    return is_learners_file(file) && file.ends_with(".cpp") && !has(file, "/.");
+  });
+  while (!waiting.empty()) {
+    const fs::path user = waiting.back();
+    waiting.pop_back();
+    if (!fs::is_regular_file(root_ / user)) continue;
+    for (const IncludedName& included : included_names(read_text(root_ / user)))
+      take([&](const std::string& file) { return may_be_included(file, user, included.name); });
+  }
+  return used;
+}
+
 bool Clone::commit_work() {
   const bool had_staged = commit_index(say("update.commit-work"));
   run({"add", "--update"});
+  for (const std::string& file : untracked_code()) run({"update-index", "--add", "--", file});
   return commit_index(say("update.commit-work")) || had_staged;
 }
 

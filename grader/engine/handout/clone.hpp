@@ -12,7 +12,8 @@
 //   changed_paths(a, b)        the files that differ between two commits
 //   export_files(commit, ..)   writes the commit's version of these paths into a folder
 //   starter_history(commit)    for each file under labs/*/src, the blob ids of its versions
-//   commit_work()              commits what is staged, then the other edits of tracked files
+//   commit_work()              commits what is staged, then the other edits of tracked files,
+//                              with the untracked files that the learner's code uses
 //   commit_merge(commit, ..)   makes a merge commit of HEAD and `commit`, taking these paths as
 //                              they are in the working tree
 //
@@ -58,6 +59,7 @@ class Clone {
   std::string run(const Words& words, const Words& environment = {});
   std::string value(const Words& words);  // the first line of git's output; empty if git fails
   std::string default_remote();
+  Paths untracked_code();
   bool commit_index(const std::string& message, const std::string& other_parent = "");
 
   const std::filesystem::path root_;

@@ -108,6 +108,20 @@ TEST_CASE("update: staged and unstaged edits are committed, and added files are 
   desk.check_updated();
 }
 
+TEST_CASE("update: the commit has the new files that the learner's code uses, and no others") {
+  const Desk desk;
+  const std::string src = "mine/labs/01-ownership/src/";
+  desk.folder.write("mine/" + task_file, "#include \"my helper.hpp\"\n" + my_body);
+  desk.folder.write(src + "my helper.hpp", "#include <parts/inner.inl>\n");
+  desk.folder.write(src + "unit.cpp", "#include \"parts/../unit.hpp\"\n");
+  for (const char* file : {"parts/inner.inl", "unit.hpp", "draft.hpp", "notes.txt"})
+    desk.folder.write(src + file, "// mine\n");
+  desk.update();
+  CHECK(desk.sh("cd " + src + "; git ls-files --others") == "draft.hpp\nnotes.txt\n");
+  CHECK(desk.sh("cd " + src + "; git ls-tree -r --name-only HEAD~1") ==
+        "box.hpp\nmy helper.hpp\nparts/inner.inl\nunit.cpp\nunit.hpp\n");
+}
+
 TEST_CASE("update: a learner's file that is in the course's way goes into the backup") {
   const Desk desk;
   desk.work();
