@@ -61,6 +61,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
     close_after(std::chrono::seconds(10));
     asio::async_read_until(socket_, asio::dynamic_buffer(input_, head_bytes_max), "\r\n\r\n",
                            [self = shared_from_this()](asio::error_code error, std::size_t size) {
+                             self->is_head_request_ = self->input_.starts_with("HEAD ");
                              if (error == asio::error::not_found) self->end(431, "too-large");
                              if (!error) self->read_body(size);
                            });
@@ -81,6 +82,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
     if (head->body_bytes > body_bytes_max) return end(413, "too-large");
     if (!peer_.requests.take()) return end(429, "too-fast");
     head_ = std::move(*head);
+    if (is_head_request_) head_.first = "GET";
     const std::size_t missing = head_.body_bytes - std::min(head_.body_bytes, input_.size());
     asio::async_read(socket_, asio::dynamic_buffer(input_), asio::transfer_exactly(missing),
                      [self = shared_from_this()](asio::error_code error, std::size_t) {
@@ -123,9 +125,9 @@ class Connection : public std::enable_shared_from_this<Connection> {
                              response.body.size());
     output_ += fmt::format(
         "Connection: {}\r\nCache-Control: {}\r\n{}X-Content-Type-Options: nosniff\r\n"
-        "Content-Security-Policy: default-src 'self'; frame-ancestors 'none'{}\r\n\r\n{}",
-        goes_on ? "keep-alive" : "close", response.caching, response.headers, scripts,
-        response.body);
+        "Content-Security-Policy: default-src 'self'; frame-ancestors 'none'{}\r\n\r\n",
+        goes_on ? "keep-alive" : "close", response.caching, response.headers, scripts);
+    if (!is_head_request_) output_ += response.body;
     // A large response gets more time, because the Wi-Fi may be slow.
     if (output_.size() > body_bytes_max) close_after(std::chrono::seconds(60));
     asio::async_write(socket_, asio::buffer(output_),
@@ -142,6 +144,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   const HttpHandler& handler_;
   std::string input_, output_;
   HttpHead head_;
+  bool is_head_request_ = false;  // the method HEAD: answered as GET, without the body
 };
 
 // Each port counts its own connections, so a flood on the guests' port cannot lock out the host.

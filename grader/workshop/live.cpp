@@ -15,6 +15,7 @@
 
 #include <fmt/ranges.h>
 
+#include <cerrno>
 #include <cstdio>
 #include <cstdlib>
 #include <sstream>
@@ -72,12 +73,25 @@ class LiveRun {
       failure.kind = "fail";
       failure.text = capsule.message;
     }
-    const std::string path = fmt::format(".grader/capsules/03-live-{}.jsonl", options_.seed);
+    const std::string path = new_capsule_path();
     write_text(course_.root / path, write_capsule(capsule));
     view_["capsule"] = path;
   }
 
  private:
+  // Creates an empty file under an unused name, so that no other session takes the same name.
+  [[nodiscard]] std::string new_capsule_path() const {
+    std::filesystem::create_directories(course_.root / ".grader/capsules");
+    for (int number = 1;; ++number) {
+      std::string path = fmt::format(".grader/capsules/03-live-{}-{}.jsonl", options_.seed, number);
+      if (std::FILE* const file = std::fopen((course_.root / path).c_str(), "wx"))
+        std::fclose(file);
+      else if (errno == EEXIST)
+        continue;
+      return path;  // after any other error, the write fails and says why
+    }
+  }
+
   static int advance_of(const std::string& action) {
     return action.starts_with("advance ") ? std::atoi(action.c_str() + 8) : 0;
   }

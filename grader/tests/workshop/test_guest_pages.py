@@ -4,6 +4,7 @@
 """What a guest's browser gets from a room without a join code: the API card and the game."""
 
 import http.client
+import socket
 
 from course_files import LABS
 from rooms import RoomTest, until
@@ -46,6 +47,16 @@ class GuestPages(RoomTest):
         self.assertIn(b"url=/game/", self.get("/game").read())
         module = self.get("/game/raft.wasm")
         self.assertEqual((module.getheader("Content-Type"), module.read()), ("application/wasm", WASM))
+
+    def test_head_gets_the_headers_of_get_and_no_body(self):
+        for path in ("/card.html", "/absent"):
+            with socket.create_connection(("127.0.0.1", self.port), timeout=10) as connection:
+                for method in ("HEAD", "GET"):
+                    connection.sendall(f"{method} {path} HTTP/1.1\r\nHost: room\r\n\r\n".encode())
+                connection.shutdown(socket.SHUT_WR)
+                of_head, of_get, body = connection.makefile("rb").read().split(b"\r\n\r\n", 2)
+            self.assertEqual(of_head, of_get)
+            self.assertEqual(body, self.get(path).read())
 
     def test_only_the_game_may_run_webassembly(self):
         self.copy_game()

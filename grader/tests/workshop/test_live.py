@@ -14,8 +14,8 @@ from rooms import ROOT, WORK, Caller, RoomTest, until
 @pytest.mark.full
 @pytest.mark.usefixtures("live_programs")
 class Live(RoomTest):
-    def play(self, program, *words):
-        self.home = self.folder()
+    def play(self, program, *words, home=None):
+        self.home = home or self.folder()
         process = self.start(self.home, "live", "--program", WORK / program, "--port", 0, *words)
         self.page = Caller(int(until(lambda: re.search(r"1:(\d+)", process.printed()))[1]))
 
@@ -48,6 +48,16 @@ class Live(RoomTest):
         published = http.client.HTTPConnection("127.0.0.2", self.page.port, timeout=10)
         published.request("GET", "/", headers={"Host": "127.0.0.1:7300"})
         self.assertEqual(published.getresponse().status, 200)
+
+    def test_no_capsule_replaces_an_earlier_one(self):
+        self.play("live")
+        names = [self.act("advance 100", "save")["capsule"]]
+        first = (self.home / names[0]).read_text()
+        names.append(self.act("advance 100", "save")["capsule"])
+        self.play("live", home=self.home)
+        names.append(self.act("save")["capsule"])
+        self.assertEqual(len(set(names)), 3)
+        self.assertEqual((self.home / names[0]).read_text(), first)
 
     def test_only_known_actions_run(self):
         self.play("live")
