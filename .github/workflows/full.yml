@@ -26,6 +26,8 @@ jobs:
           apt-get update
           apt-get install -y --no-remove --no-install-recommends ca-certificates git
           git config --system safe.directory "$GITHUB_WORKSPACE"
+      - name: Lift Ubuntu's limit on user namespaces, which holds in a container too
+        run: echo 0 >/proc/sys/kernel/apparmor_restrict_unprivileged_userns
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0

@@ -49,6 +49,7 @@ def test_the_site_is_published_only_after_all_its_tests_have_passed(tmp_path, ru
 def test_the_weekly_run_can_make_bare_roots_and_fails_on_a_skip():
     job = jobs_of("full")["full"]
     assert "image: debian:" in job and "--privileged" in job
+    assert "echo 0 >/proc/sys/kernel/apparmor_restrict_unprivileged_userns" in job.partition(".ci/run")[0]
     assert re.search("- run: .ci/run --full .*--no-skips", job)
 
 
