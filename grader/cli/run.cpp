@@ -84,14 +84,25 @@ bool can_judge(Context& context, Mode mode) {
   return true;
 }
 
+bool is_for_platform(Format format) {
+  return format != Format::text && format != Format::json && format != Format::junit;
+}
+
 void report_run(Context& context, const RunOptions& options, const RunResult& result) {
   const bool is_shown = options.out.empty() && context.is_terminal();
   ReportOptions style{context.use_color() && options.out.empty(), options.verbose,
                       context.columns(), !is_shown};
   style.screen_rows = context.rows();
   style.lists_all = options.lists_all;
-  deliver(write_report(options.format, result, context.course(), style), options.out);
   context.exit_code = result.exit;
+  if (result.exit != exit_fault || !is_for_platform(options.format))
+    return deliver(write_report(options.format, result, context.course(), style), options.out);
+  // A platform takes any report for a grade, also one that an earlier run has left.
+  std::error_code absent;
+  if (std::filesystem::is_regular_file(options.out, absent))
+    std::filesystem::remove(options.out, absent);
+  fmt::print(stderr, "{}{}\n", write_report(Format::text, result, context.course(), style),
+             say("run.not-judged"));
 }
 
 void judge_stranger(Context& context, const RunOptions& options) {

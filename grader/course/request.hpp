@@ -60,6 +60,8 @@ struct Request {
   // While ./grade watch is idle, it builds with this set to the start of the last preview, so that
   // those builds do not evict the files that the next preview needs.
   std::filesystem::file_time_type kept_since = std::filesystem::file_time_type::max();
+  // If set, it is told the wall-clock time of each test that hangs, as soon as that test is judged.
+  std::function<void(std::int64_t duration_ms)> on_hang = {};
 };
 
 // Receives progress reports, all from one thread: the stage ("configure", "build", "run"), the

@@ -206,12 +206,16 @@ void run_all(const Course& course, const Request& request, const std::deque<Prog
   for (const Program& program : programs) total += static_cast<int>(program.tests.size());
   std::mutex mutex;
   int done = 0;
-  const auto on_test = [&](const TestResult& result) {
-    const std::lock_guard lock(mutex);
-    progress("run", ++done, total, result.id);
-  };
   progress("run", 0, total, "");
   os::run_on_workers(job_count(request), programs.size(), [&](std::size_t i) {
+    auto began = Clock::now();  // a test's own duration lacks the runs that explain its failure
+    const auto on_test = [&](const TestResult& result) {
+      const std::lock_guard lock(mutex);
+      progress("run", ++done, total, result.id);
+      const bool hangs = result.verdict == Verdict::timeout || result.verdict == Verdict::deadlock;
+      if (hangs && request.on_hang) request.on_hang(ms_since(began));
+      began = Clock::now();
+    };
     try {
       run_program(course, request, programs[i], on_test);
     } catch (const std::exception& error) {  // the other programs still get their verdicts

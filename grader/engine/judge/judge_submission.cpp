@@ -103,10 +103,7 @@ class Watchdog {
           std::unique_lock lock(mutex_);
           wake_.wait_for(lock, stop, std::chrono::seconds(limit.seconds), [] { return false; });
           if (stop.stop_requested()) return;
-          so_far_.receipt.problem = "out-of-time";
-          so_far_.receipt.notes.push_back(say("intake.out-of-time", limit.seconds));
-          rescore(course, so_far_);
-          limit.on_reached(so_far_);
+          limit.on_reached(stopped_at_limit(course, so_far_, limit.seconds, hung_));
         }) {}
 
   void note(const RunResult& run) {
@@ -114,14 +111,51 @@ class Watchdog {
     so_far_ = run;
   }
 
+  // Tests run in parallel, so time in which two of them hang counts once.
+  void note_hang(std::chrono::milliseconds duration) {
+    const std::lock_guard lock(mutex_);
+    const auto now = std::chrono::steady_clock::now();
+    hung_ += std::min(duration, std::chrono::floor<std::chrono::milliseconds>(now - last_hang_));
+    last_hang_ = now;
+  }
+
  private:
+  std::chrono::milliseconds hung_{0};
+  std::chrono::steady_clock::time_point last_hang_ = std::chrono::steady_clock::now();
   std::mutex mutex_;
   std::condition_variable_any wake_;
   RunResult so_far_;
   std::jthread thread_;  // last: it uses all of the above
 };
 
+bool is_not_reached(const TestResult& test) {
+  return test.verdict == Verdict::timeout && test.message == say("intake.not-reached");
+}
+
+// If only tasks without points or with bonus points were asked for, those are what counts.
+bool lacks_counted_task(const std::vector<TaskResult*>& tasks) {
+  const auto counts = [](const TaskResult* task) { return task->is_core && !task->max.is_zero(); };
+  const bool all_count = std::ranges::none_of(tasks, counts);
+  return std::ranges::any_of(tasks, [&](const TaskResult* task) {
+    return (all_count || counts(task)) && std::ranges::any_of(task->tests, is_not_reached);
+  });
+}
+
 }  // namespace
+
+RunResult stopped_at_limit(const Course& course, RunResult run, int limit_s,
+                           std::chrono::milliseconds hung) {
+  rescore(course, run);
+  const bool is_fault =
+      lacks_counted_task(tasks_in(run)) && 2 * hung < std::chrono::seconds(limit_s);
+  run.receipt.problem = "out-of-time";
+  run.receipt.notes.push_back(say(is_fault ? "intake.too-slow" : "intake.out-of-time", limit_s));
+  for (TaskResult* task : tasks_in(run))
+    for (TestResult& test : task->tests)
+      if (is_fault && is_not_reached(test)) test.verdict = Verdict::grader_error;
+  rescore(course, run);
+  return run;
+}
 
 RunResult judge_submission(const Course& course, const Request& request,
                            const Submission& submission, const Progress& progress) {
@@ -133,13 +167,15 @@ JudgedSubmission judge_submission(const Course& course, const Request& request,
                                   const TimeLimit& limit) {
   std::optional<Watchdog> watchdog;
   OnResults on_results;
+  Request watched = request;
   if (limit.seconds > 0) {
     watchdog.emplace(course, limit, not_judged_yet(course, request));
     on_results = [&](const RunResult& run) { watchdog->note(run); };
+    watched.on_hang = [&](std::int64_t ms) { watchdog->note_hang(std::chrono::milliseconds(ms)); };
   }
   Submission taken =
       take_submission(course, request.tests, {{submission.filename().string(), submission}});
-  RunResult run = judge_taken(course, request, taken, progress, on_results);
+  RunResult run = judge_taken(course, watched, taken, progress, on_results);
   return {std::move(run), std::move(taken.left_out)};
 }
 

@@ -23,6 +23,7 @@
 #include <grader/engine/judge/engine.hpp>
 #include <grader/engine/submission/submission.hpp>
 
+#include <chrono>
 #include <filesystem>
 #include <functional>
 #include <string>
@@ -36,11 +37,16 @@ struct JudgedSubmission {
 };
 
 // With a limit the tasks are judged one by one. When the time is up, another thread calls
-// `on_reached` with the results so far, in which the other tests are TIMEOUT. It ends the process.
+// `on_reached` with the result of stopped_at_limit(). It ends the process.
 struct TimeLimit {
   int seconds = 0;  // 0: none
   std::function<void(const RunResult&)> on_reached;
 };
+
+// Completes the results so far. If a task that counts is not judged, its tests are GRADER_ERROR,
+// unless the learner's tests have `hung` for half of the limit: then they stay TIMEOUT.
+RunResult stopped_at_limit(const Course& course, RunResult run, int limit_s,
+                           std::chrono::milliseconds hung);
 
 RunResult judge_submission(const Course& course, const Request& request,
                            const Submission& submission, const Progress& progress);

@@ -6,6 +6,7 @@
 import fcntl
 import re
 
+import pytest
 from classroom import BOX, GOOD, write
 
 
@@ -28,9 +29,12 @@ def test_the_verdicts_are_the_same_at_home_and_for_the_teacher(git, grade, sandb
         assert "Copy" not in done.stdout and ".patina" not in done.stdout
 
 
-def test_a_report_is_written_at_the_time_limit(root, grade, sandbox, tmp_path):
+@pytest.mark.parametrize("platform", ["gradescope", "autolab", "exercism", "github"])
+def test_a_platform_gets_no_grade_if_the_grader_runs_out_of_time(root, grade, sandbox, tmp_path, platform):
+    report = write(tmp_path / "report", "of an earlier run")
     with open(write(root / "build/judge/lock", "")) as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # the grader waits for this lock, so it always hits its time limit
         done = grade("run", "1a", "--mode", "judge", "--submission", write(tmp_path / BOX, GOOD),
-                     "--time-limit", 1, "--format", "gradescope", status=1)
-    assert "stopped at the limit of 1 s" in done.stdout
+                     "--time-limit", 1, "--format", platform, "--out", report, status=70)
+    assert "stopped at the limit of 1 s" in done.stderr and "NOT JUDGED" in done.stderr
+    assert not report.exists() and done.stdout == ""
