@@ -5,6 +5,7 @@
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/ask.hpp>
 #include <grader/course/catalogue.hpp>
+#include <grader/course/teacher_records.hpp>
 
 #include <fmt/format.h>
 
@@ -55,18 +56,29 @@ void empty_volume(const fs::path& build) {
   fmt::print("{}\n", say("clean.emptied-volume"));
 }
 
+// The scratch programs of `play` and the practice files of `lint` are the learner's own code.
+void remove_records(const fs::path& root) {
+  const fs::path records = root / ".grader";
+  const bool has_code = fs::exists(records / "play") || fs::exists(records / "practice");
+  if (fs::is_symlink(records) || !has_code) return remove_folder(root, ".grader");
+  for (const fs::path& entry : std::vector<fs::path>(fs::directory_iterator(records), {}))
+    if (entry.filename() != "play" && entry.filename() != "practice") fs::remove_all(entry);
+  fmt::print("{}\n", say("clean.kept-code"));
+}
+
 void clean(Context& context, bool all, bool yes) {
   if (all && !confirm(context, say("clean.ask"), yes)) {
     fmt::print("{}\n", say("clean.left"));
     return;
   }
+  if (all) move_old_records(context.root);
   if (is_volume(context.root / "build"))
     empty_volume(context.root / "build");
   else if (all || !fs::exists(context.root / "build/.conda"))
     remove_folder(context.root, "build");
   else
     remove_all_but_environment(context.root / "build");
-  if (all) remove_folder(context.root, ".grader");
+  if (all) remove_records(context.root);
 }
 
 }  // namespace

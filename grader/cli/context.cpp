@@ -6,6 +6,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/starters/own_tests.hpp>
+#include <grader/course/teacher_records.hpp>
 #include <grader/engine/teacher/teacher.hpp>
 #include <grader/report/printable.hpp>
 
@@ -19,8 +20,12 @@ namespace grader {
 const Course& Context::course() {
   if (course_) return *course_;
   Course loaded = load_course(root);
-  const bool is_teachers_clone = std::filesystem::is_directory(root / teacher_folder) &&
-                                 has_solutions(loaded, loaded.labs.front());
+  try {
+    move_old_records(root);
+  } catch (const std::runtime_error&) {  // in a read-only clone they are read where they are
+  }
+  const bool is_teachers_clone =
+      has_teachers_settings(root) && has_solutions(loaded, loaded.labs.front());
   apply_syllabus(loaded, is_teachers_clone ? read_teacher_folder(loaded) : read_syllabus(loaded));
   course_ = std::make_unique<Course>(std::move(loaded));
   return *course_;

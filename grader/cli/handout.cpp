@@ -6,7 +6,6 @@
 #include <grader/cli/context.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/handout/handout.hpp>
-#include <grader/engine/submission/withheld_hints.hpp>
 #include <grader/engine/teacher/teacher.hpp>
 
 #include <fmt/format.h>
@@ -41,8 +40,6 @@ void handout(Context& context, const HandoutOptions& options) {
     return;
   }
   const bool is_evening = plan.workshop != nullptr;
-  if (!is_evening && remember_withheld(course, plan.syllabus.without_hints))
-    fmt::print("{}\n", say("handout.still-withheld", withheld_hints_file));
   fmt::print("{}\n", say("handout.made", options.folder, plan.through->id, made.files));
   for (const std::string& note : plan_notes(course, plan)) fmt::print("{}\n", note);
   fmt::print("{}\n", say(is_evening ? "handout.try-workshop" : "handout.try", options.folder));

@@ -111,7 +111,7 @@ void write_files(const fs::path& folder, const std::vector<HandoutFile>& files) 
 
 std::vector<HandoutFile> contents_of(const Course& course, const HandoutPlan& plan) {
   std::vector<HandoutFile> files = plan.extras;
-  for (const std::string& path : course_files(course.root).all) {
+  for (const std::string& path : course_files(course).all) {
     if (!is_handed(plan, path)) continue;
     files.push_back(file_of_course(course.root, path));
     if (path.ends_with(".md")) files.back().text = page_in_handout(course, plan, path);

@@ -8,8 +8,8 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/class_data.hpp>
 #include <grader/engine/handout/course_files.hpp>
+#include <grader/engine/handout/own_files.hpp>
 
-#include <algorithm>
 #include <set>
 
 namespace grader {
@@ -30,39 +30,53 @@ bool is_in_place_of_course(const std::string& path) {
   return place.occurs_in(path);
 }
 
-}  // namespace
-
-CourseFiles course_files(const fs::path& root) {
-  static const Pattern built_from(
-      R"(labs/[^/]+/((tests|include|given|server|apps|bench)/.*|lab\.json|(README|hints)\.md))"
-      R"(|(grader/(hidden|testkit)|solutions)/.*)");
+// An untracked file is considered only in the folders that can hold a part of a lab.
+std::set<std::string> untracked_files(const fs::path& root, const std::set<std::string>& tracked) {
   // labs/NN/src is ignored, because starters are derived from the solutions.
-  static const Pattern of_no_use(R"(^labs/[^/]+/src/|/[.#]|(~|\.(bak|orig|rej|swp|o))$)");
-  const auto tracked = tracked_files(root);
-  if (!tracked) throw UsageError(say("handout.no-history"));
-  std::set<std::string> all(tracked->begin(), tracked->end());
-  CourseFiles files;
+  static const Pattern of_no_use(R"(^labs/[^/]+/src/|/[.#]|(~|\.(bak|orig|rej|swp|o|pyc))$)");
+  std::set<std::string> untracked;
   for (const char* folder : {"docs", "grader/hidden", "grader/testkit", "labs", "solutions"}) {
     for (const fs::path& file : files_under(root / folder)) {
       const std::string path = file.lexically_relative(root).generic_string();
-      if (all.contains(path) || of_no_use.occurs_in(path)) continue;
-      (built_from.matches(path) ? files.added : files.left_out).push_back(path);
+      if (!tracked.contains(path) && !of_no_use.occurs_in(path)) untracked.insert(path);
     }
   }
-  all.insert(files.added.begin(), files.added.end());
+  return untracked;
+}
+
+}  // namespace
+
+CourseFiles course_files(const Course& course) {
+  const fs::path& root = course.root;
+  const auto tracked = tracked_files(root);
+  if (!tracked) throw UsageError(say("handout.no-history"));
+  std::set<std::string> all(tracked->begin(), tracked->end());
+  const std::set<std::string> untracked = untracked_files(root, all);
+  all.insert(untracked.begin(), untracked.end());
   std::erase_if(all, [&](const std::string& path) {
     return path.starts_with(teacher_folder) || path == syllabus_file ||
            !fs::is_regular_file(fs::symlink_status(root / path));
   });
-  const std::set<std::string> of_class = class_data_among(root, all);
-  files.of_class.assign(of_class.begin(), of_class.end());
-  std::erase_if(files.added, [&](const std::string& path) { return of_class.contains(path); });
-  const std::vector<std::string> added_to_git = changed_by_teacher(root, "A");
+  std::set<std::string> added = untracked;
+  for (const std::string& path : changed_by_teacher(root, "A")) added.insert(path);
+  for (const std::string& path : all)
+    if (!is_in_place_of_course(path)) added.insert(path);
+  const std::set<std::string> unneeded = unneeded_files(course, all, added);
+  std::set<std::string> examined = all;
+  std::erase_if(examined, [&](const std::string& path) {
+    return untracked.contains(path) && unneeded.contains(path);
+  });
+  const std::set<std::string> of_class = class_data_among(root, examined);
+  CourseFiles files;
   for (const std::string& path : all) {
-    if (of_class.contains(path)) continue;
-    files.all.push_back(path);
-    if (!is_in_place_of_course(path) || std::ranges::count(added_to_git, path) > 0)
-      files.own.push_back(path);
+    if (of_class.contains(path)) {
+      files.of_class.push_back(path);
+    } else if (unneeded.contains(path)) {
+      files.left_out.push_back(path);
+    } else {
+      files.all.push_back(path);
+      if (added.contains(path)) files.needed.push_back(path);
+    }
   }
   return files;
 }

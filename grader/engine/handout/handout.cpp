@@ -10,6 +10,7 @@
 #include <grader/engine/handout/record.hpp>
 #include <grader/engine/handout/repository.hpp>
 #include <grader/engine/submission/given_reference.hpp>
+#include <grader/engine/submission/withheld_hints.hpp>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -55,6 +56,38 @@ void plan_assignments(const Course& course, const std::string& through, HandoutP
   });
 }
 
+// Has the handout moved on from this assignment, to a later assignment or a later lab?
+bool is_past_assignment(const Course& course, const HandoutPlan& plan, const std::string& through,
+                        const Assignment& one) {
+  if (plan.syllabus.named(one.name) == nullptr) return false;
+  return one.name != plan.syllabus.assignments.back().name ||
+         (course.syllabus.named(through) == nullptr && last_lab_of(course, one) < plan.through);
+}
+
+// A workshop's own lab is the reference too, except for a few functions.
+void require_no_due_solution(const Course& course, const HandoutPlan& plan,
+                             const std::string& through) {
+  for (const Assignment& one : course.syllabus.assignments) {
+    if (is_past_assignment(course, plan, through, one)) continue;
+    for (const AssignedTask& task : one.tasks) {
+      const Lab& lab = course.lab_of(*course.task(task.id));
+      if (plan.workshop != nullptr && lab.id <= plan.workshop->id)
+        throw UsageError(say("handout.workshop-graded", task.id, one.name));
+      if (plan.is_given(lab) || plan.given_tasks.contains(task.id))
+        throw UsageError(say("handout.given-graded", task.id, one.name));
+    }
+  }
+}
+
+void plan_workshop(const Course& course, const std::string& through, const std::string& workshop,
+                   HandoutPlan& plan) {
+  plan.workshop = handed_lab(course, workshop);
+  if (plan.workshop->id > plan.through->id)
+    throw UsageError(say("handout.workshop-later", workshop, through));
+  if (plan.is_given(*plan.workshop)) throw UsageError(say("handout.given-workshop", workshop));
+  if (plan.workshop->workshop_parts.empty()) throw UsageError(say("handout.no-workshop", workshop));
+}
+
 void require_empty(const fs::path& folder) {
   std::error_code error;
   if (!fs::exists(folder, error)) return;
@@ -76,18 +109,27 @@ std::vector<std::string> leaks_in_folder(const Course& course, const HandoutPlan
   return leaks;
 }
 
+void remember_handout(const Course& course, const HandoutPlan& plan,
+                      const std::vector<HandoutFile>& files) {
+  std::map<std::string, std::string> handed;
+  for (const HandoutFile& file : files)
+    if (file.path.starts_with("labs/")) handed[file.path] = file.text;
+  remember_given(course, handed);
+  if (plan.workshop == nullptr) remember_withheld(course, plan.syllabus);
+}
+
 }  // namespace
 
 HandoutPlan plan_handout(const Course& course, const std::string& through,
                          const std::string& workshop, const std::string& given) {
   HandoutPlan plan;
-  if (workshop.empty()) {
+  if (workshop.empty())
     plan_assignments(course, through, plan);
-  } else {
+  else
     plan.through = handed_lab(course, through);
-    plan.syllabus.without_hints = course.syllabus.without_hints;
-    plan.syllabus.without_answers = course.syllabus.without_answers;
-  }
+  const Syllabus withheld = with_withheld_hints(course).syllabus;
+  plan.syllabus.without_hints = withheld.without_hints;
+  plan.syllabus.without_answers = withheld.without_answers;
   for (const std::string& word : listed_words(given)) {
     const Task* const task = course.task(word);
     const Lab* const lab = task != nullptr ? &course.lab_of(*task) : handed_lab(course, word);
@@ -97,12 +139,8 @@ HandoutPlan plan_handout(const Course& course, const std::string& through,
   const auto is_given = [&](const Task& task) { return plan.given_tasks.contains(task.id); };
   for (const Lab& lab : course.labs)
     if (std::ranges::all_of(lab.tasks, is_given)) plan.given.insert(lab.id);
-  if (workshop.empty()) return plan;
-  plan.workshop = handed_lab(course, workshop);
-  if (plan.workshop->id > plan.through->id)
-    throw UsageError(say("handout.workshop-later", workshop, through));
-  if (plan.is_given(*plan.workshop)) throw UsageError(say("handout.given-workshop", workshop));
-  if (plan.workshop->workshop_parts.empty()) throw UsageError(say("handout.no-workshop", workshop));
+  if (!workshop.empty()) plan_workshop(course, through, workshop, plan);
+  require_no_due_solution(course, plan, through);
   return plan;
 }
 
@@ -121,11 +159,13 @@ Handout make_handout(const Course& course, const HandoutPlan& plan, const fs::pa
     fs::remove_all(aside);
     return handout;
   }
+  try {
+    remember_handout(course, plan, files);
+  } catch (...) {  // no handout exists that the records do not know
+    fs::remove_all(aside);
+    throw;
+  }
   fs::rename(aside, folder);
-  std::map<std::string, std::string> handed;
-  for (const HandoutFile& file : files)
-    if (file.path.starts_with("labs/")) handed[file.path] = file.text;
-  remember_given(course, handed);
   return handout;
 }
 

@@ -91,8 +91,8 @@ void Secrets::allow_code_of(const Course& course, const Task& task) {
 }
 
 void Secrets::add_teachers_files(const Course& course, const HandoutPlan& plan) {
-  const CourseFiles files = course_files(course.root);
-  for (const auto& paths : {changed_by_teacher(course.root, "AM"), files.own, files.added})
+  const CourseFiles files = course_files(course);
+  for (const auto& paths : {changed_by_teacher(course.root, "AM"), files.needed})
     edited_.insert(paths.begin(), paths.end());
   for (const std::filesystem::path& path : files_under(course.root / teacher_folder)) {
     const std::string file = path.lexically_relative(course.root).generic_string();

@@ -4,6 +4,7 @@
 // Writes the notes that `handout` and `package` print for a teacher, about what is included and
 // what is left out. The teacher can check them before publishing anything.
 #include <grader/course/catalogue.hpp>
+#include <grader/course/teacher_records.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/assignment_files.hpp>
 #include <grader/engine/handout/course_files.hpp>
@@ -32,12 +33,11 @@ void note_files_beside_starters(const Course& course, const Lab& lab,
 }  // namespace
 
 std::vector<std::string> file_notes(const Course& course, const HandoutPlan* plan) {
-  const CourseFiles files = course_files(course.root);
+  const CourseFiles files = course_files(course);
   std::vector<std::string> notes;
-  for (const auto& [paths, id] : {std::pair(&files.added, "handout.untracked-taken"),
-                                  std::pair(&files.left_out, "handout.untracked-left"),
-                                  std::pair(&files.of_class, "handout.class-data"),
-                                  std::pair(&files.own, "handout.own-file")})
+  for (const auto& [paths, id] : {std::pair(&files.needed, "handout.own-file"),
+                                  std::pair(&files.left_out, "handout.own-file-left"),
+                                  std::pair(&files.of_class, "handout.class-data")})
     for (const std::string& path : *paths)
       if (plan == nullptr || is_handed(*plan, path)) notes.push_back(say(id, one_line(path)));
   if (plan == nullptr) return notes;
@@ -79,6 +79,9 @@ std::vector<std::string> plan_notes(const Course& course, const HandoutPlan& pla
   std::vector<std::string> notes;
   for (const auto& [id, words] : lists)
     notes.push_back(say(id, fmt::format("{}", fmt::join(words, ", "))));
+  for (const char* record : {withheld_hints_record, withheld_answers_record})
+    if (!recorded_lines(course.root, record).empty())
+      notes.push_back(say("handout.still-withheld", teacher_folder + std::string(record)));
   if (lists.contains("handout.lacks-hints") || lists.contains("handout.lacks-answers"))
     notes.push_back(say("handout.still-readable"));
   return notes;

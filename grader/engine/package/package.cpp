@@ -26,7 +26,7 @@ namespace {
 // The course as its authors have it, with starters in the place of their own edits.
 std::vector<HandoutFile> whole_course(const Course& course) {
   std::map<std::string, HandoutFile> files;
-  for (const std::string& path : course_files(course.root).all)
+  for (const std::string& path : course_files(course).all)
     files.emplace(path, file_of_course(course.root, path));
   for (const Lab& lab : course.labs)
     for (const Starter& starter : derive_starters(course.root, lab))

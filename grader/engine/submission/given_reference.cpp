@@ -5,6 +5,7 @@
 #include <grader/course/sha256.hpp>
 #include <grader/course/starters/starter_files.hpp>
 #include <grader/course/syntax/lexer.hpp>
+#include <grader/course/teacher_records.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/submission/given_reference.hpp>
 #include <grader/engine/submission/source_text.hpp>
@@ -13,14 +14,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <fstream>
 
 namespace grader {
 namespace {
 
-// Each line is either the checksum of a whole file, or a file's path followed by the checksums of
-// the statements that were given away.
-constexpr const char* given_code_file = ".grader/handed-out.txt";
 constexpr const char* solution_marker = "// BEGIN SOLUTION";
 constexpr std::size_t given_statements_min = 10;  // fewer could match by chance
 
@@ -45,9 +42,9 @@ std::set<std::string> statements_of(const std::string& text) {
   return statements;
 }
 
-// Returns the line for given_code_file that records a partly solved file of a handout: the file's
-// path, and the checksums of the statements that the starter lacks. Returns "" if there are too few
-// such statements.
+// Returns the line that records a partly solved file of a handout: the file's path, and the
+// checksums of the statements that the starter lacks. Returns "" if there are too few such
+// statements.
 std::string line_of_given_part(const Starter& starter, const std::string& handed) {
   std::set<std::string> given = statements_of(handed);
   for (const std::string& statement : statements_of(starter.text)) given.erase(statement);
@@ -57,9 +54,9 @@ std::string line_of_given_part(const Starter& starter, const std::string& handed
 
 // Does `text` contain the statements that were given away? A tenth may be missing, because a
 // workshop's participant may have edited a line next to the stubs.
-bool has_given_part(const std::string& remembered, const std::string& place,
+bool has_given_part(const std::set<std::string>& remembered, const std::string& place,
                     const std::string& text) {
-  for (const std::string& line : lines_of(remembered)) {
+  for (const std::string& line : remembered) {
     if (!line.starts_with(place + " ")) continue;
     const std::set<std::string> own = statements_of(text);
     std::vector<std::string> lacking = listed_words(line.substr(place.size()));
@@ -78,11 +75,6 @@ std::string checksum_of_reference(const Course& course, const Task& task, const 
   return has(text, solution_marker) ? checksum_of_code(text) : "";
 }
 
-std::string remembered_code(const Course& course) {
-  const std::filesystem::path file = course.root / given_code_file;
-  return std::filesystem::is_regular_file(file) ? read_text(file) : "";
-}
-
 bool is_given_reference(const Course& course, const Task& task, const std::string& file,
                         const std::string& text) {
   const auto gives_it = [&](const Assignment& one) { return one.given.contains(task.id); };
@@ -92,17 +84,16 @@ bool is_given_reference(const Course& course, const Task& task, const std::strin
   // Handouts never contain the marker. A file that has it was copied from solutions/, as when a
   // teacher tries out the grader on the reference, so it is not reported.
   if (has(text, solution_marker)) return false;
-  const std::string remembered = remembered_code(course);
-  return has(remembered, checksum_of_code(text)) ||
+  const std::set<std::string> remembered = recorded_lines(course.root, given_code_record);
+  return remembered.contains(checksum_of_code(text)) ||
          has_given_part(remembered, "labs/" + course.lab_of(task).folder + "/" + file, text);
 }
 
 }  // namespace
 
-// Write errors are ignored, so that a read-only clone can still make handouts.
+// A line of the record is the checksum of a whole file, or comes from line_of_given_part().
 void remember_given(const Course& course, const std::map<std::string, std::string>& handed) {
-  const std::string known = remembered_code(course);
-  std::string added;
+  std::set<std::string> added;
   for (const Lab& lab : course.labs) {
     for (const Starter& starter : derive_starters(course.root, lab)) {
       if (starter.regions.empty() || !handed.contains(starter.path)) continue;
@@ -110,14 +101,10 @@ void remember_given(const Course& course, const std::map<std::string, std::strin
       const std::string whole = checksum_of_code(read_text(course.root / starter.solution));
       const std::string line =
           checksum_of_code(text) == whole ? whole : line_of_given_part(starter, text);
-      if (!has(known, line)) added += line + "\n";
+      if (!line.empty()) added.insert(line);
     }
   }
-  if (added.empty()) return;
-  const std::filesystem::path file = course.root / given_code_file;
-  std::error_code read_only;
-  std::filesystem::create_directories(file.parent_path(), read_only);
-  std::ofstream(file, std::ios::app) << added;
+  record_lines(course.root, given_code_record, added);
 }
 
 void note_given_reference(const Course& course, const std::vector<const Test*>& tests,

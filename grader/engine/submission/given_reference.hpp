@@ -7,11 +7,11 @@
 //
 // Interface:
 //   remember_given(course, handed)
-//       records in .grader/ which reference code these files of a handout give away
+//       records in teacher/ which reference code these files of a handout give away
 //   note_given_reference(course, tests, submission)
 //       sets the receipt's problem to "given" if a file of these tests' tasks has such code
 //
-// A task is given if an assignment says so, or if a handout made from this clone contained its
+// A task is given if an assignment says so, or if the record says that a handout contained its
 // solution. Changed comments and layout are ignored. Any other edit defeats the check, because this
 // is not plagiarism detection. A workshop's handout has files that are the reference with a few
 // functions left blank. Such a file is recognised by the code outside those functions.

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Remembers which hints `handout --withhold` has left out, so that the feedback of `class` leaves
-// them out too.
+// Remembers what `handout --withhold` has left out, so that later handouts and the feedback of
+// `class` leave it out too.
 //
 // Interface:
-//   remember_withheld(course, tasks)   records in .grader/ that a handout lacks the hints of these
-//                                      tasks. Returns true iff an earlier handout withheld the
-//                                      hints of other tasks too; those stay recorded
+//   remember_withheld(course, handed)  records in teacher/ which hints and answers a handout lacks
 //   with_withheld_hints(course)        the course, with the recorded tasks added to `without_hints`
+//                                      and `without_answers`
 //
 // Thread rule: no lock is taken, so two calls at the same time must not write the same files.
 #pragma once
@@ -17,10 +16,7 @@
 
 namespace grader {
 
-// One task id per line.
-inline constexpr const char* withheld_hints_file = ".grader/withheld-hints.txt";
-
-bool remember_withheld(const Course& course, const std::set<std::string>& tasks);
+void remember_withheld(const Course& course, const Syllabus& handed);
 Course with_withheld_hints(Course course);
 
 }  // namespace grader

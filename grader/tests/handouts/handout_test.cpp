@@ -6,7 +6,6 @@
 #include <grader/course/starters/reset.hpp>
 #include <grader/course/starters/starter.hpp>
 #include <grader/course/workshop.hpp>
-#include <grader/engine/handout/course_files.hpp>
 #include <grader/engine/handout/handout.hpp>
 #include <grader/engine/handout/open_regions.hpp>
 #include <grader/engine/handout/update.hpp>
@@ -157,27 +156,6 @@ TEST_CASE("A given lab has to be one that is handed out, and not the workshop's"
   CHECK(has(usage_error([&] { plan_handout(course, "02", "", "1z"); }), "The labs are"));
 }
 
-TEST_CASE("A handout takes new tests that git does not track, and names what it leaves out") {
-  const Teacher teacher;
-  teacher.make("first");
-  const std::string test = "labs/01-ownership/tests/1a/new.cpp";
-  const std::string hidden = "grader/hidden/01-ownership/1a/new.cpp";
-  const std::vector<std::string> others = {hidden, test + "~", "docs/exam.md", "grades.csv"};
-  teacher.course.folder.write(".git/info/exclude", "/grader/hidden/\n");
-  teacher.course.folder.write(test, "// new\n");
-  for (const std::string& file : others) teacher.course.folder.write(file, "// new\n");
-  const Course course = teacher.course.load();
-  const HandoutPlan plan = plan_handout(course, "01", "");
-  REQUIRE(make_handout(course, plan, teacher.desk / "new").leaks.empty());
-  CHECK(teacher.has_file("new/" + test));
-  for (const std::string& file : others) CHECK_FALSE(teacher.has_file("new/" + file));
-  const std::vector<std::string> notes = file_notes(course, &plan);
-  REQUIRE(notes.size() == 2);
-  CHECK(has(notes[0], test));
-  CHECK(has(notes[1], "git add docs/exam.md"));
-  CHECK(course_files(course.root).added == std::vector<std::string>{hidden, test});
-}
-
 TEST_CASE("A handout's own pages take sections of the course's, and name its labs") {
   const Teacher teacher;
   const std::string pattern = "grader/engine/handout/pages/README.md";
@@ -247,6 +225,7 @@ TEST_CASE("An update brings the course's fixes and keeps what the learner edited
   teacher.course.replace(test, "destroys its", "destroys the");
   teacher.course.replace(hints, "Think.", "Think again.");
   teacher.course.folder.write("docs/new.md", "# New\n");
+  teacher.course.replace(page, "# Ownership", "# Ownership\n\n[New](new.md)");
   teacher.make("newer");
 
   const fs::path mine = teacher.desk / "mine";

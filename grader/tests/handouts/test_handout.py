@@ -86,13 +86,57 @@ def test_every_kind_of_handout_withholds(course, git, grade, kind, option):
     git(course, "add", "-A")
     if not option:
         (course / "teacher").mkdir()
-        (course / "teacher/assignments.ini").write_text("withhold hints = 01\nwithhold answers = 01\n[one]\n1a = 9\n")
+        (course / "teacher/assignments.ini").write_text("withhold hints = 01\nwithhold answers = 01\n[one]\n2a = 9\n")
     mine, page = course.parent / "mine", "docs/book/01-ownership/1a-box.md"
     made = grade("handout", mine, "--through", "01", *kind, *option, course=course)
     assert "Hints are withheld for: 1a" in made.stdout
     assert "Nudge" not in (mine / "labs/01-ownership/hints.md").read_text().split("## 1a")[1]
     assert "<summary>Answer" in (course / page).read_text() and "<summary>Answer" not in (mine / page).read_text()
     assert "left the hints of task 1a out" in grade("hint", "1a", course=mine).stdout
+
+
+def test_no_handout_has_the_solution_of_a_task_that_is_still_due(course, git, grade):
+    git(course, "add", "-A")
+    shutil.copytree(course / "grader/example-term", course / "teacher")
+    mine = course.parent / "mine"
+    for words, refusal in [("recovery --given 01,02,03", "3c, which counts in the assignment recovery"),
+                           ("recovery --given 3k", "3k, which counts in the assignment store"),
+                           ("05 --given 03", "3a, which counts in the assignment consensus"),
+                           ("01 --given 1a", "1a, which counts in the assignment owners"),
+                           ("03 --workshop 03", "1a, which counts in your assignment owners")]:
+        assert refusal in grade("handout", mine, "--through", *words.split(), course=course, status=2).stderr
+    assert not mine.exists()
+    said = grade("handout", mine, "--through", "threads", "--given", "1a,1c", course=course).stdout
+    assert "their code: 1a, 1c, 1e" in said and "Left out" not in said
+
+
+def test_what_was_handed_out_and_withheld_outlives_a_clean_and_reaches_a_second_clone(course, git, grade):
+    git(course, "add", "-A")
+    home, records = course.parent, ["handed-out.txt", "withheld-hints.txt"]
+    grade("handout", home / "first", "--through", "02", "--given", "01", "--withhold", "hints,answers", course=course)
+    written = [(course / "teacher" / name).read_text() for name in records]
+    for command in (["clean", "--all", "--yes"], ["list"]):
+        (course / ".grader").mkdir(exist_ok=True)
+        for name in records:  # where 0.7.0 kept them
+            (course / "teacher" / name).rename(course / ".grader" / name)
+        grade(*command, course=course)
+        assert [(course / "teacher" / name).read_text() for name in records] == written
+        assert not list(course.glob(".grader/*.txt"))
+    git(course, "add", "-A")
+    git(course, "commit", "-qm", "My term")
+    git(home, "clone", "-q", course, "second")
+    said = grade("handout", home / "later", "--through", "02", course=home / "second").stdout
+    assert "Hints are withheld for: 1a" in said and "questions are withheld for: 1a" in said
+    assert "delete teacher/withheld-hints.txt" in said and "Left out" not in said
+
+
+def test_clean_keeps_the_code_that_a_learner_wrote_in_grader(course, grade):
+    files = [course / ".grader" / name for name in ("play/01/main.cpp", "practice/a.cpp", "backup/1/box.hpp")]
+    for file in files:
+        file.parent.mkdir(parents=True)
+        file.touch()
+    grade("clean", "--all", "--yes", course=course)
+    assert [file.exists() for file in files] == [True, True, False]
 
 
 @pytest.mark.parametrize("way", ["git", "zip"])

@@ -82,8 +82,9 @@ def test_a_handout_has_a_working_raft_and_nothing_private(clone, grade, tmp_path
     assert maxima_in(grade(course=mine)) == {"owners": "50"}
     said = grade("handout", newer, "--through", "break-raft", course=clone).stdout
     assert [name for name in (*OF_CLASS, "teacher", "assignments/store") if (newer / name).exists()] == []
-    assert set(re.findall("your own files: (.*)", said)) == {*OWN, "teacher/questions/explanation.md"}
-    assert all((newer / name).exists() for name in OWN) and ", ".join(list(MAXIMA)[:5]) in said
+    assert set(re.findall("your own files: (.*)", said)) == {"teacher/questions/explanation.md"}
+    assert set(re.findall(r"a file of your own: (\S*)\. ", said)) == set(OWN)
+    assert not any((newer / name).exists() for name in OWN) and ", ".join(list(MAXIMA)[:5]) in said
     assert not (newer / "grader/workshop/game/3j-hints.json").exists()
     assert "results: submissions.zip" in said and "src/answers.md" in said and "projects" not in said
     for task in ("3a", "3e", "3j", "3k"):
@@ -100,7 +101,8 @@ def test_a_handout_has_a_working_raft_and_nothing_private(clone, grade, tmp_path
 
 
 @pytest.mark.full
-def test_the_last_handout_has_no_hints_and_keeps_an_answer(clone, grade, tmp_path):
+def test_the_last_handout_has_no_hints_and_keeps_an_answer(clone, grade, request, tmp_path):
+    request.addfinalizer(lambda: (clone / "teacher/withheld-hints.txt").unlink(missing_ok=True))
     mine = tmp_path / "mine"
     grade("handout", mine, "--through", "break-raft", course=clone)
     answer = write(mine / "assignments/break-raft/explanation.md", "My answer")
@@ -118,10 +120,12 @@ def test_the_last_handout_has_no_hints_and_keeps_an_answer(clone, grade, tmp_pat
 
 @pytest.mark.full
 def test_a_copy_of_a_private_file_stops_the_handout(clone, grade, request, tmp_path):
-    request.addfinalizer(lambda: write(clone, OWN))
-    write(clone / "docs/office.md", "Room 7\n" + (clone / "teacher/rubrics/design.md").read_text())
+    page = clone / "docs/glossary.md"
+    before = page.read_text()
+    request.addfinalizer(lambda: write(page, before))
+    write(page, before + (clone / "teacher/rubrics/design.md").read_text())
     said = grade("handout", tmp_path / "new", "--through", "01", course=clone, status=1).stdout
-    assert "docs/office.md shows text of teacher/rubrics/design.md" in said and not (tmp_path / "new").exists()
+    assert "docs/glossary.md shows text of teacher/rubrics/design.md" in said and not (tmp_path / "new").exists()
 
 
 @pytest.mark.full
@@ -129,7 +133,7 @@ def test_a_package_has_the_points_and_tests_but_no_class(clone, grade, sandbox, 
     grade("package", "gradescope", "--assignment", "owners", "-o", tmp_path / "p.zip", course=clone)
     zipfile.ZipFile(tmp_path / "p.zip").extractall(tmp_path)
     course = tmp_path / "course"
-    assert [name for name in (*OF_CLASS, "teacher") if (course / name).exists()] == []
+    assert [name for name in (*OF_CLASS, *OWN, "teacher") if (course / name).exists()] == []
     assert "results.json owners " in (tmp_path / "run_autograder").read_text()
     assert list(course.glob("grader/hidden/*/1a/1a.h50*"))
     done = grade("run", "owners", "--mode", "judge", "--submission", write(tmp_path / "notes.md", ""),

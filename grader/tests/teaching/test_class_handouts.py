@@ -13,20 +13,18 @@ from classroom import BOX, GOOD, OWN_BOX, TAKES_NULL, write
 
 
 @pytest.fixture
-def hand_out(git, grade, copy_course, small_course, tmp_path):
-    """Yields a function that makes a handout of the real course, and copies the record of it into the small course."""
+def hand_out(git, grade, copy_course, teacher, tmp_path):
+    """Returns a function that makes a handout of the real course, and copies its records into the small course."""
 
     def make_handout(*words):
         course = copy_course(tmp_path / "course")
         git(course, "init", "-q")
         git(course, "add", "-A")
         grade("handout", tmp_path / "mine", *words, course=course)
-        shutil.copytree(course / ".grader", small_course / ".grader", dirs_exist_ok=True)
+        shutil.copytree(course / "teacher", teacher, dirs_exist_ok=True)
         return tmp_path / "mine"
 
-    yield make_handout
-    for name in ("handed-out.txt", "withheld-hints.txt"):
-        (small_course / ".grader" / name).unlink(missing_ok=True)
+    return make_handout
 
 
 @pytest.mark.parametrize("evening", ["01", "02"], ids=["with blanks", "complete"])
@@ -54,8 +52,5 @@ def test_feedback_names_no_known_mistake_if_hints_are_withheld(judge, hand_out, 
         write(teacher / "assignments.ini", "withhold hints = 1a\n[one]\n1a = 15\n")
     else:
         hand_out("--through", "01", "--withhold", "hints")
-        shutil.rmtree(tmp_path / "mine")
-        (teacher.parent / ".grader/withheld-hints.txt").unlink()
-        hand_out("--through", "01")  # this later handout has hints, but the feedback must still omit them
     feedback = judge(source).feedback()["101"]
     assert "It takes null." not in feedback and "./grade hint" not in feedback

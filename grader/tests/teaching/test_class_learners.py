@@ -51,7 +51,7 @@ def test_a_handed_out_reference_needs_review(graded, teacher, tmp_path):
 
 def test_the_clone_remembers_what_the_option_given_has_handed_out(grade, graded, clone, teacher, own_box, tmp_path):
     grade("handout", tmp_path / "mine", "--through", "01", "--given", "01", course=clone)
-    shutil.copytree(clone / ".grader", teacher.parent / ".grader", dirs_exist_ok=True)
+    shutil.copytree(clone / "teacher", teacher, dirs_exist_ok=True)
     write(teacher / "assignments.ini", "[one]\n1a = 30\n")
     handed = (tmp_path / "mine/labs" / BOX).read_text()
     results = graded(write(tmp_path / "in", {"a_101_5001_box.hpp": handed, "b_102_5002_box.hpp": GOOD}))
