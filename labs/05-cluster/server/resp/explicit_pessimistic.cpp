@@ -137,7 +137,10 @@ class PessimisticMode final : public TransactionMode {
     const mvcc::NotHeld& why = value.error();
     if (why.is_deadlock()) co_return deadlock_reply(why.cycle);
     if (why.is_unreachable) co_return unreachable_reply(env().cluster, {why.why});
-    co_return error("CONFLICT " + why.why + ". The transaction is rolled back: begin again");
+    const cluster::OpenTransactions* const all = env().cluster.open_transactions();
+    const cluster::OpenTransaction* const entry = all ? all->find(transaction().start()) : nullptr;
+    co_return error("CONFLICT " + why.why + ". The transaction is rolled back: begin again" +
+                    (entry ? entry->blocker_text() : ""));
   }
 
   Footprint& footprint_;

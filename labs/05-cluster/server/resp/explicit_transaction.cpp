@@ -37,6 +37,7 @@ Task<std::string> ExplicitTransaction::begin(std::string mode) {
   if (entry_) {
     entry_->begun(start_);
     entry_->is_explicit = true;
+    entry_->client = env_.client;
   }
   id_ = env_.ids->add(*this);
   co_return bulk(id_);

@@ -4,9 +4,11 @@
 // The part of Session that runs WATCH, MULTI and EXEC.
 #include <server/resp/session.hpp>
 
+#include <server/client/read_ahead.hpp>
 #include <server/resp/transaction_errors.hpp>
 
 #include <algorithm>
+#include <iterator>
 
 namespace patina::resp {
 
@@ -73,6 +75,10 @@ Task<Session::Outcome> Session::run_queue(DataScope& scope, const std::vector<Wo
     replies.is_watch_broken = has_changed.value();
     if (replies.is_watch_broken) co_return {};
   }
+  std::vector<std::string_view> keys;
+  for (const Words& words : commands)
+    std::ranges::copy(keys_read_by(words), std::back_inserter(keys));
+  cluster::ReadAhead ahead(scope.entry, std::move(keys));
   for (const Words& words : commands) {
     const CommandRow& row = *find_command(words.front());
     std::string reply;

@@ -8,6 +8,7 @@
 #include <patina/mvcc/transaction.hpp>
 #include <server/client/cluster_service.hpp>
 #include <server/resp/keyspace_commands.hpp>
+#include <server/resp/restore_commands.hpp>
 #include <server/resp/retry_loop.hpp>
 #include <server/resp/transaction_errors.hpp>
 
@@ -212,6 +213,8 @@ Task<std::string> Session::flush_all() {
   const Body body = [&](DataScope& scope) { return progress.step(scope); };
   for (bool is_first = true; !progress.is_done; is_first = false) {
     const Failure failure = co_await transact(body);
+    if (failure && is_first && failure->starts_with("-RESTORING"))
+      co_return co_await abandon_restore(cluster_, cursors_, footprint_);
     if (failure && is_first) co_return *failure;
     if (failure)
       co_return error("ERR only some keys were deleted, so send the command again: " +

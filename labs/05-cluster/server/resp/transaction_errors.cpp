@@ -19,7 +19,9 @@ std::string failure_reply(const ClusterCommands& cluster, const cluster::OpenTra
                           const mvcc::TransactionOutcome& outcome, const std::string& conflict) {
   if (outcome.kind == mvcc::TransactionOutcome::undetermined)
     return error("UNDETERMINED " + outcome.why);
-  if (entry == nullptr || (entry->has_met_other && !entry->is_error_final)) return error(conflict);
+  if (entry == nullptr) return error(conflict);
+  if (entry->has_met_other && !entry->is_error_final)
+    return error(conflict + entry->blocker_text());
   if (entry->error.empty())
     return unreachable_reply(cluster, {"the transaction's locks expired: begin again"});
   return unreachable_reply(cluster, {entry->error, entry->is_error_final});

@@ -4,12 +4,20 @@
 #include <server/resp/watch.hpp>
 
 #include <patina/async/patience.hpp>
+#include <patina/future.hpp>
 #include <patina/mvcc/transaction.hpp>
+#include <server/client/read_ahead.hpp>
 
 namespace patina::resp {
 namespace {
 
 constexpr std::size_t watched_key_overhead_bytes = 96;  // the overhead of one map node
+
+constexpr std::size_t parallel_checks_max = 256;
+
+mvcc::Scan changes_of(const std::string& key, mvcc::Timestamp since, mvcc::Timestamp until) {
+  return {key, key + '\0', until, 2, false, {}, since};
+}
 
 // Looks for a commit to the key between `since` and the transaction's start. If the key is locked,
 // the transaction first reads the key. The owner of a lock that remains after that read can only
@@ -20,7 +28,7 @@ Task<Result<bool, mvcc::Unreachable>> has_key_changed(mvcc::Transaction& transac
                                                       mvcc::Timestamp since) {
   const mvcc::TransactionOptions defaults;
   mvcc::Patience patience(defaults.patience);
-  mvcc::Scan changes{key, key + '\0', transaction.start(), 2, false, {}, since};
+  mvcc::Scan changes = changes_of(key, since, transaction.start());
   const auto ask = [&] { return mvcc::ask(service, changes); };
   for (bool has_read = false;; has_read = true) {
     const auto answer = co_await insist(patience, ask);
@@ -49,10 +57,14 @@ Task<Result<void, mvcc::Unreachable>> Watch::add(const Words& words, mvcc::Servi
   const bool is_first = since_.empty();
   const Time now = co_await time_now();
   if (is_first) deadline_ = now + cluster::transaction_age_max;
-  if (is_first && open != nullptr) entry_.emplace(*open);
+  std::optional<cluster::OpenTransaction> later_entry;
+  std::optional<cluster::OpenTransaction>& entry = is_first ? entry_ : later_entry;
+  if (open != nullptr) entry.emplace(*open);
   auto snapshot = co_await mvcc::Transaction::begin(service);
   if (!snapshot.has_value()) co_return unexpected(snapshot.error());
-  if (is_first && entry_) entry_->begun(snapshot->start());
+  if (entry) entry->begun(snapshot->start());
+  cluster::ReadAhead ahead(entry ? &*entry : nullptr,
+                           std::vector<std::string_view>(words.begin() + 1, words.end()));
   for (std::size_t i = 1; i < words.size(); ++i) {
     if (!since_.emplace(words[i], snapshot->start()).second) continue;
     bytes_ += words[i].size() + watched_key_overhead_bytes;
@@ -80,10 +92,22 @@ void Watch::clear() {
 Task<Result<bool, mvcc::Unreachable>> Watch::has_changed(mvcc::Transaction& transaction,
                                                          mvcc::Service& service,
                                                          ValidatingService& validating) const {
-  for (const auto& watched : since_) {
-    validating.watch(watched.first);
-    auto is_changed = co_await has_key_changed(transaction, service, watched.first, watched.second);
-    if (!is_changed.has_value() || is_changed.value()) co_return is_changed;
+  // Most keys have neither changed nor are locked, so it first asks about many keys in parallel.
+  for (auto next = since_.begin(); next != since_.end();) {
+    auto watched = next;
+    std::vector<Task<Result<mvcc::Scan::Answer, mvcc::Unreachable>>> asking;
+    for (; next != since_.end() && asking.size() < parallel_checks_max; ++next) {
+      validating.watch(next->first);
+      asking.push_back(
+          mvcc::ask(service, changes_of(next->first, next->second, transaction.start())));
+    }
+    const auto answers = co_await join_all(std::move(asking));
+    for (std::size_t i = 0; i < answers.size(); ++i, ++watched) {
+      if (answers[i].has_value() && answers[i].value().rows.empty()) continue;
+      auto is_changed =
+          co_await has_key_changed(transaction, service, watched->first, watched->second);
+      if (!is_changed.has_value() || is_changed.value()) co_return is_changed;
+    }
   }
   const Time now = co_await time_now();
   co_return has_failed_ || now >= deadline_;

@@ -3,6 +3,7 @@
 
 #include "site.hpp"
 
+#include "backup/restore_status.hpp"
 #include "cli/addresses.hpp"
 #include "metrics_text.hpp"
 #include "page.hpp"
@@ -75,8 +76,8 @@ Task<http::Reply> Site::answer(http::Request request) {
                                       measures_, key_display()));
   }
   if (path == "/health") {
-    const std::string obstacle = co_await node_.check_health();
-    co_return obstacle.empty() ? reply(http::Reply().type, "OK\n") : http::trouble(503, obstacle);
+    const Obstacle obstacle = co_await health_obstacle(node_);
+    co_return obstacle ? http::trouble(503, obstacle->why) : reply(http::Reply().type, "OK\n");
   }
   if (path == "/regions") co_return co_await all_regions();
   if (path == "/slow") co_return reply(http::Reply().type, slow_text(measures_, key_display()));

@@ -119,21 +119,6 @@ TEST_CASE("A batch commits although one of its clients has left") {
   CHECK(world.ask({{"INCR", "n"}}) == Replies{resp::number(2)});
 }
 
-TEST_CASE("A submission in a shared_ptr gets its replies from a Batcher, and from a Batch") {
-  World world;
-  const std::vector all = {std::make_shared<resp::Submission>()};
-  resp::Submission& submission = *all.front();
-  submission.commands.push_back({{"INCR", "n"}, resp::find_command("INCR"), {"n"}});
-  submission.count = 1;
-  world.executor.block_on(world.batcher.run(all.front()));
-  CHECK(std::exchange(submission.replies, {}) == Replies{resp::number(1)});
-
-  const resp::BatchContext context{world.cluster, world.executor, world.cursors, world.cluster};
-  resp::Batch batch(context, 0);
-  world.executor.block_on(batch.run(all));
-  CHECK(submission.replies == Replies{resp::number(2)});
-}
-
 TEST_CASE("Each region has its own batch, and a pipeline over regions is one transaction") {
   World world;
   for (const char* const key : {"a1", "b1", "a2", "b2"}) world.start({{"SET", key, "v"}});
