@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// ExplicitTransactions: the command TXN, and the transactions that one connection has begun with it.
+// ExplicitTransactions: the command TXN, and the transactions that one connection has begun.
 //
 //   TXN BEGIN [PESSIMISTIC|SERIALIZABLE]   replies with an id
 //   TXN id COMMAND ...                     runs a data command in that transaction

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cctype>
 #include <cerrno>
+#include <cstdint>
 #include <cstdlib>
 
 namespace patina::resp {
@@ -101,7 +102,7 @@ Task<DataReply> run_scan(DataScope& scope, const Words& words) {
 Task<DataReply> run_range(DataScope& scope, const Words& words) {
   mvcc::Range range(words.size() > 1 ? words[1] : "");
   if (words.size() > 2 && !words[2].empty()) range.end = words[2];
-  const std::int64_t limit = words.size() > 3 ? detail::integer(words[3]).value_or(0) : 100;
+  const std::int64_t limit = words.size() > 3 ? detail::integer(words[3]).value_or(0) : INT64_MAX;
   if (limit < 1) co_return error("ERR value is not an integer or out of range");
   std::string rows;
   std::size_t count = 0;

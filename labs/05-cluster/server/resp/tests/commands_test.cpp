@@ -110,6 +110,13 @@ TEST_CASE("KEYS, DBSIZE, RANDOMKEY and FLUSHALL see all keys, and fetch no value
   CHECK(world.ann("FLUSHDB now; FLUSHALL ASYNC; DBSIZE") == "-ERR syntax error +OK :0");
 }
 
+TEST_CASE("RANGE without a limit returns the whole range") {
+  TwoClients world;
+  fill(world, 2500, "k");
+  CHECK(world.ann("RANGE").starts_with("*5000 "));
+  CHECK(world.ann("RANGE '' '' 7").starts_with("*14 "));
+}
+
 TEST_CASE("FLUSHALL empties a store that is too large for one transaction") {
   TwoClients world;
   fill(world, 3500, std::string(4000, 'k'));
