@@ -263,9 +263,7 @@ Task<void> Node::hand_over() {
 
 Task<Result<bool, mvcc::Unreachable>> Node::remove(NodeId id) { return parts_->roster.remove(id); }
 
-Task<ReplicaSurvey> Node::survey(const std::vector<RegionSeen>&) {
-  return parts_->surveyor.survey();
-}
+Task<ReplicaSurvey> Node::survey() { return parts_->surveyor.survey(); }
 
 void Node::on_address(std::function<void(NodeId, const std::string&)> hear) {
   parts_->roster.on_address(std::move(hear));

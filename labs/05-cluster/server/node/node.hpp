@@ -10,7 +10,7 @@
 //   node.status()                  what it holds, leads and knows
 //   node.view()                    the rows of all its regions, as they are now
 //   node.silent()                  other nodes that have said nothing for an election's time
-//   co_await node.survey(placement)   which replicas of any node are behind (surveyor.hpp)
+//   co_await node.survey()            which replicas of any node are behind (surveyor.hpp)
 //   co_await node.check_health()   why this node cannot serve; empty: it can (reachability.hpp)
 //   co_await node.hand_over()      for an orderly end: other nodes take over what it leads, and its
 //                                  rows go to SQLite
@@ -62,7 +62,7 @@ class Node final {
   NodeStatus status() const;
   std::unique_ptr<storage::View> view() const;
   std::vector<NodeId> silent() const;
-  Task<ReplicaSurvey> survey(const std::vector<RegionSeen>& placement);
+  Task<ReplicaSurvey> survey();
   Task<std::string> check_health();
   Task<void> hand_over();
   Task<Result<bool, mvcc::Unreachable>> remove(NodeId id);

@@ -40,8 +40,6 @@ Task<std::string> ClusterCommands::ready() {
   co_return error("ERR this cluster does not know how far its replicas are");
 }
 
-Task<std::string> ClusterCommands::explain_ready() { return ready(); }
-
 Task<std::string> ClusterCommands::health() {
   co_return error("ERR this cluster has no health check");
 }
@@ -196,9 +194,10 @@ Task<std::string> Session::run_cluster(std::string_view name, const Words& words
   if (name == "STATUS") co_return bulk(co_await cluster_.status());
   if (name == "HEALTH") co_return co_await cluster_.health();
   if (name == "READY") {
-    if (words.size() == 1) co_return co_await cluster_.ready();
-    if (is_word(words[1], "EXPLAIN")) co_return co_await cluster_.explain_ready();
-    co_return error(detail::syntax_error);
+    const bool explains = words.size() > 1;
+    if (explains && !is_word(words[1], "EXPLAIN")) co_return error(detail::syntax_error);
+    const std::string reply = co_await cluster_.ready();
+    co_return explains || reply.starts_with('-') ? reply : simple("OK");
   }
   if (name == "INFO") co_return verbatim(cluster_.info(), protocol);
   if (name == "REMOVE") {

@@ -77,9 +77,8 @@ class ClusterCommands {
   // while it is being moved out. Any other error is final.
   virtual Task<std::string> remove_node(std::uint64_t id);
   // A reply: OK if a node may be stopped now, and otherwise an error that begins with PENDING.
+  // In place of OK it may be a bulk string that warns of the stop.
   virtual Task<std::string> ready();
-  // The same, but in place of OK it may give a bulk string that warns of the stop.
-  virtual Task<std::string> explain_ready();
   // A reply within a second: OK if this node can serve, and otherwise UNREACHABLE.
   virtual Task<std::string> health();
   // A reply: the commit index of each Raft group, as in "0:17 1:4031".

@@ -52,16 +52,12 @@ class Commands final : public resp::ClusterCommands {
     std::string remarks = node_.service().open_transactions().lock_holders();
     if (restore && restore->is_final) remarks += restore->why + "\n";
     std::vector<cluster::RegionSeen> placement = co_await ask_placement(node_);
-    const cluster::ReplicaSurvey survey = co_await node_.survey(placement);
+    const cluster::ReplicaSurvey survey = co_await node_.survey();
     const cluster::NodeStatus status = placed_status(node_, std::move(placement));
     co_return status_text(status, node_.silent(), survey) + remarks;
   }
   Task<std::string> ready() override {
-    const std::string reply = co_await explain_ready();
-    co_return reply.starts_with('-') ? reply : resp::simple("OK");
-  }
-  Task<std::string> explain_ready() override {
-    const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
+    const cluster::ReplicaSurvey survey = co_await node_.survey();
     if (!survey.is_ready())
       co_return resp::error("PENDING " + unready_text(survey, node_.silent()));
     const Obstacle restore = co_await restore_obstacle(node_);
@@ -74,7 +70,7 @@ class Commands final : public resp::ClusterCommands {
     co_return resp::error((obstacle->is_final ? "" : "UNREACHABLE ") + obstacle->why);
   }
   Task<std::string> log_positions() override {
-    const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
+    const cluster::ReplicaSurvey survey = co_await node_.survey();
     if (survey.leaderless > 0)
       co_return resp::error("UNREACHABLE not every leader has told its commit index");
     co_return resp::bulk(positions_text(survey));

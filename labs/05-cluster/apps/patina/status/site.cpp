@@ -65,13 +65,13 @@ Task<http::Reply> Site::answer(http::Request request) {
   if (path == "/page.js")
     co_return reply("text/javascript; charset=utf-8", std::string(page_script()));
   if (path == "/metrics") {
-    const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
+    const cluster::ReplicaSurvey survey = co_await node_.survey();
     co_return reply(seeing::Exposition::content_type,
                     metrics_text(node_.status(), survey, node_.silent().size(), clients_.clients(),
                                  measures_, data_folder_));
   }
   if (path == "/status") {
-    const cluster::ReplicaSurvey survey = co_await survey_cluster(node_);
+    const cluster::ReplicaSurvey survey = co_await node_.survey();
     co_return reply(json, status_json(node_.status(), survey, node_.silent(), clients_.clients(),
                                       measures_, key_display()));
   }
@@ -94,7 +94,7 @@ Task<http::Reply> Site::all_regions() {
   const std::vector<cluster::RegionSeen> placement = co_await ask_placement(node_);
   cluster::NodeStatus status = placed_status(node_, placement);
   if (!unplaced_routes(status).empty()) {
-    const cluster::ReplicaSurvey survey = co_await node_.survey(placement);
+    const cluster::ReplicaSurvey survey = co_await node_.survey();
     status = surveyed_status(std::move(status), survey);
   }
   co_return reply("application/json", regions_json(status, key_display()));

@@ -44,11 +44,6 @@ cluster::NodeStatus placed_status(const cluster::Node& node,
   return status;
 }
 
-Task<cluster::ReplicaSurvey> survey_cluster(cluster::Node& node) {
-  const std::vector<cluster::RegionSeen> regions = co_await ask_placement(node);
-  co_return co_await node.survey(regions);
-}
-
 std::vector<cluster::Route> unplaced_routes(const cluster::NodeStatus& status) {
   std::set<cluster::GroupId> placed;
   for (const cluster::RegionSeen& seen : all_groups(status)) placed.insert(seen.region.group);

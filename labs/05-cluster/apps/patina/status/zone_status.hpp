@@ -12,7 +12,6 @@
 //   co_await ask_placement(node)     the first step of cluster_status(): gets all regions from the
 //                                    placement driver
 //   placed_status(node, regions)     the second step: merges them into the node's status
-//   co_await survey_cluster(node)    finds out which replicas in the cluster are behind
 //   unplaced_routes(status)          the regions that are neither here nor in `elsewhere`. The
 //                                    placement driver knows only those whose leaders report to it
 //   surveyed_status(status, survey)  adds these to `elsewhere`, as their replicas have described
@@ -49,7 +48,6 @@ Task<cluster::NodeStatus> cluster_status(cluster::Node& node);
 Task<std::vector<cluster::RegionSeen>> ask_placement(cluster::Node& node);
 cluster::NodeStatus placed_status(const cluster::Node& node,
                                   std::vector<cluster::RegionSeen> regions);
-Task<cluster::ReplicaSurvey> survey_cluster(cluster::Node& node);
 std::vector<cluster::Route> unplaced_routes(const cluster::NodeStatus& status);
 cluster::NodeStatus surveyed_status(cluster::NodeStatus status,
                                     const cluster::ReplicaSurvey& survey);

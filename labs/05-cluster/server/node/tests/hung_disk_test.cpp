@@ -18,8 +18,7 @@ bool leads_a_group(FaultyCluster& cluster, NodeId id) {
 Task<void> expect_hung_disk(Host& host) {
   const std::string obstacle = co_await host.node()->check_health();
   check(obstacle == "the disk of this node hangs", "the node fails its health check");
-  const std::vector<patina::cluster::RegionSeen> no_placement;
-  const auto survey = co_await host.node()->survey(no_placement);
+  const auto survey = co_await host.node()->survey();
   check(survey.behind.at(host.node()->config().id) > 0, "the node counts as behind");
 }
 

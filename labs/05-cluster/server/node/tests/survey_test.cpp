@@ -15,8 +15,7 @@ using patina::cluster::ReplicaSurvey;
 using GroupIndexes = std::map<patina::cluster::GroupId, patina::raft::Index>;
 
 Task<void> survey_into(Host& host, ReplicaSurvey& survey) {
-  const std::vector<patina::cluster::RegionSeen> no_placement;
-  survey = co_await host.node()->survey(no_placement);
+  survey = co_await host.node()->survey();
 }
 
 ReplicaSurvey survey_by(FaultyCluster& cluster, NodeId id) {
