@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/encoding.hpp>
 #include <grader/course/starters/added_files.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/os/toolchain.hpp>
@@ -102,9 +103,8 @@ std::vector<std::string> with_included(const Course& course, const fs::path& fol
 std::vector<IncludedName> included_names(std::string_view text) {
   static constexpr std::string_view directive = "include";
   std::vector<IncludedName> names;
-  for (const std::string& whole : lines_of(text)) {
-    // Also skips a byte order mark.
-    std::string_view line = without_leading(whole, " \t\xef\xbb\xbf");
+  for (const std::string& whole : lines_of(without_utf8_mark(text))) {
+    std::string_view line = without_leading(whole, " \t");
     if (!line.starts_with('#')) continue;
     line = without_leading(line.substr(1), " \t");
     if (!line.starts_with(directive)) continue;

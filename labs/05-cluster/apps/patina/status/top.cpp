@@ -5,6 +5,7 @@
 
 #include "cli/stubs.hpp"
 
+#include <patina/base/utf8.hpp>
 #include <patina/cluster/slow_node.hpp>
 #include <server/http/client.hpp>
 
@@ -92,7 +93,7 @@ std::string without_sentence(const std::string& line) {
 std::string fitting(const std::string& line, std::size_t columns) {
   std::size_t at = 0;
   for (std::size_t letters = 0; at < line.size(); ++at)
-    if ((line[at] & 0xc0) != 0x80 && columns > 0 && ++letters > columns) break;
+    if (!utf8::is_continuation(line[at]) && columns > 0 && ++letters > columns) break;
   return line.substr(0, at);
 }
 
