@@ -201,7 +201,7 @@ def test_files_are_read_as_editors_save_them(patina, run, tmp_path, encoding, ta
     ('data = "a\\u0000b"', "has a zero byte"),
     *((f"id = 1\n{line}", "line 2: .*\nThe file is TOML") for line in [
         "id = 2", "[node] data = 'd'", "data = d", "data: 'd'", "data", "data = # later", 'data = "d', "; a comment",
-        'data = "C:\\data"', "data = “d”", "data = 'd'\rslow = 1"]),
+        'data = "C:\\data"', "data = “d”", "data = 'd'\rslow = 1", "[=]", "peers = [1,}]"]),
     ("peers = [1", "The file is TOML"),
     ("# caf\udce9\n", "utf-8"),
     pytest.param("a." * 8000 + "a = 1", "no command", id="deep"),

@@ -5,6 +5,8 @@
 
 #include <patina/storage/text_lines.hpp>
 
+// Some of toml++'s assertions fail on malformed input, such as "[=]", before it reports the error.
+#define TOML_ASSERT(condition) static_cast<void>(0)
 #include <toml++/toml.h>
 
 #include <algorithm>
