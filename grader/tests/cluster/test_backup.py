@@ -206,7 +206,7 @@ def test_a_backup_goes_through_pipes(patina, run, cluster, tmp_path):
     assert "5 keys" in shell('"$0" backup - "$1" | gzip -1 >shop.gz').stderr
     for lost in ("| true", ">/dev/full"):
         assert "cannot write standard output" in shell(f'"$0" backup - "$1" {lost}', status=5).stderr
-    shell('"$0" backup - "$1" >&-', status=2)
+    shell('"$0" backup - "$1" >&-', status=5)
     restore = 'gunzip <shop.gz | "$0" restore - "$2"'
     assert "TMPDIR" in shell(restore, env={"TMPDIR": tmp_path / "none"}, status=5).stderr
     assert "no backup" in shell('yes | "$0" restore - "$2"', status=4).stderr
