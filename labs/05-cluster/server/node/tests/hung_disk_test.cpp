@@ -38,6 +38,7 @@ TEST_CASE("A leader whose disk hangs steps down, so the others serve after one h
     check(!cluster.ask(other, "MSET a 2 d 2 k 2").has_error(), "the other nodes commit");
     cluster.finish(hung, expect_hung_disk);
     machine.log_stall = machine.background_stall = std::nullopt;
+    cluster.run_for(1s);
     cluster.settle();
     check(!cluster.node(hung)->status().is_disk_hung, "the node recovers with its disk");
   });
