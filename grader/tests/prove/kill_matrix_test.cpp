@@ -74,7 +74,7 @@ TEST_CASE("kill matrix: comments, layout, titles and a patch's context outdate n
   measured.replace(public_file, "{\n}", "{  // Why.\n\n  /* And how. */ }");
   measured.replace(public_file, "destroys its value", "drops \"\n  \"what it owns");
   measured.replace(compile_file, "says so", "refuses");
-  measured.replace(patch_file, "-3 +3 @@\n-free();  // once\n",
+  measured.replace(patch_file, "-3 +2,0 @@\n-free();  // once\n",
                    "-9 +9 @@\n context\n-free();  // at last\n+// Nothing.\n");
   CHECK(measured.outdated().empty());
 }

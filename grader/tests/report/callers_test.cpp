@@ -36,9 +36,11 @@ int main(int, char** words) {
 }
 )");
     const std::string testkit = std::string(PATINA_ROOT) + "/grader/testkit/";
+    const std::string base = std::string(PATINA_ROOT) + "/labs/01-ownership/include";
     const os::Completed built = os::run_process(
-        {{"c++", "-std=c++20", "-g", "-I" + testkit + "include", "-o", program().string(),
-          (folder_ / "main.cpp").string(), testkit + "stack.cpp", testkit + "channel.cpp"},
+        {{"c++", "-std=c++20", "-g", "-I" + testkit + "include", "-I" + base, "-o",
+          program().string(), (folder_ / "main.cpp").string(), testkit + "stack.cpp",
+          testkit + "channel.cpp"},
          {},
          {},
          {}});

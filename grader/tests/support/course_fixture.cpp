@@ -36,7 +36,7 @@ std::string solution() {
 
 constexpr const char* leaking_mutant =
     "task: 1a\nmode: plain\nkilled_by: 1a.01\nverdict: WRONG\nrule: own.once\nwhat: It leaks.\n"
-    "source: The book\n\n--- a/box.hpp\n+++ b/box.hpp\n@@ -3 +3 @@\n-free();  // once\n";
+    "source: The book\n\n--- a/box.hpp\n+++ b/box.hpp\n@@ -3 +2,0 @@\n-free();  // once\n";
 
 }  // namespace
 
