@@ -10,6 +10,25 @@
 #include <utility>
 
 namespace patina::cluster {
+namespace {
+
+// A restore can fail between writing its marker and announcing itself, and clients then go on
+// writing. Such a restore has written nothing, and could never begin now. So its marker must not
+// close the gate. Returns true iff this has removed the marker.
+Task<Result<bool, mvcc::Unreachable>> remove_failed_start(mvcc::Transaction& transaction,
+                                                          const std::string& marker) {
+  if (!marker.ends_with(starting_restore)) co_return false;
+  transaction.erase(restore_marker);
+  const mvcc::Range first("", std::nullopt, 1);
+  const auto keys = co_await transaction.scan(first);
+  if (!keys.has_value()) co_return unexpected(keys.error());
+  if (keys.value().empty()) co_return false;
+  const mvcc::TransactionOutcome outcome = co_await transaction.commit();
+  if (outcome.kind == mvcc::TransactionOutcome::committed) co_return true;
+  co_return unexpected(mvcc::Unreachable{"the marker of a failed restore is being removed"});
+}
+
+}  // namespace
 
 mvcc::Unreachable unfinished_restore(std::string_view marker) {
   std::string text = std::string(restoring_error) + "this cluster holds an unfinished restore";
@@ -32,7 +51,12 @@ Task<RestoreGate::Stamped> RestoreGate::timestamp() {
   if (!reader.has_value()) co_return unexpected(reader.error());
   const auto marker = co_await reader->get(restore_marker);
   if (!marker.has_value()) co_return unexpected(marker.error());
-  if (marker.value()) co_return unexpected(unfinished_restore(*marker.value()));
+  if (marker.value()) {
+    const auto is_removed = co_await remove_failed_start(reader.value(), *marker.value());
+    if (!is_removed.has_value()) co_return unexpected(is_removed.error());
+    if (is_removed.value()) co_return co_await timestamp();
+    co_return unexpected(unfinished_restore(*marker.value()));
+  }
   if (!is_open()) unmarked_ = reader->start();
   co_return reader->start();
 }

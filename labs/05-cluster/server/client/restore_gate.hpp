@@ -38,6 +38,8 @@ class ClusterService;
 inline constexpr const char* restore_marker = "patina:unfinished-restore";
 // Its value from the first step of a FLUSHALL that abandons the restore to the last one.
 inline constexpr const char* abandoned_restore = "abandoned";
+// Its value ends with this until the restore has found the cluster empty after its announcement.
+inline constexpr const char* starting_restore = " (starting)";
 inline constexpr std::string_view restoring_error = "RESTORING ";
 
 // The error for a cluster whose marker has this value.

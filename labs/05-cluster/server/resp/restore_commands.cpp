@@ -63,6 +63,7 @@ struct RestoreStart {
 
   Task<Outcome> confirm(mvcc::Transaction& transaction, const MarkerTransactions::Marker& marker) {
     found.reset();
+    if (!marker) co_return co_await find_key(transaction);  // a gate may have removed it
     if (marker != starting) co_return {};
     transaction.erase(cluster::restore_marker);
     Outcome outcome = co_await find_key(transaction);
@@ -84,7 +85,7 @@ struct RestoreStart {
   }
 
   std::string name;
-  std::string starting = name + " (starting)";
+  std::string starting = name + cluster::starting_restore;
   std::optional<std::string> found{};  // a key of the cluster
 };
 

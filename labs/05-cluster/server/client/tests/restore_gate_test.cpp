@@ -100,5 +100,18 @@ TEST_CASE("A restore refuses a cluster to which a client has written before the 
   });
 }
 
+TEST_CASE("A restore that failed before its announcement does not close a cluster that is in use") {
+  sim::simulate([](sim::Run& run) {
+    ScriptedCluster cluster(run);
+    const std::string marker = patina::cluster::restore_marker;
+    cluster.ask(cluster.distant, "FLUSHALL; SET " + marker + " 'shop (starting)'; SET z mine");
+    for (const NodeId id : cluster.members()) cluster.restart(id);
+    cluster.settle();
+    expect_gates(cluster, true);
+    check(cluster.ask(cluster.distant, "KEYS *").replies[0] == "*1\r\n$1\r\nz\r\n",
+          "only the client's key is left");
+  });
+}
+
 }  // namespace restore_gate_test
 }  // namespace testkit::cluster
