@@ -3,6 +3,7 @@
 
 #include "restore_status.hpp"
 
+#include <patina/async/patience.hpp>
 #include <patina/timer.hpp>
 
 namespace patina::app {
@@ -17,9 +18,12 @@ Task<Obstacle> restore_obstacle(cluster::Node& node, std::chrono::milliseconds t
 }
 
 Task<Obstacle> health_obstacle(cluster::Node& node) {
+  const Time deadline = co_await time_now() + std::chrono::seconds(1);
   std::string why = co_await node.check_health();
   if (!why.empty()) co_return mvcc::Unreachable{std::move(why)};
-  co_return co_await restore_obstacle(node);
+  const Time now = co_await time_now();
+  co_return co_await restore_obstacle(node,
+                                      std::chrono::ceil<std::chrono::milliseconds>(deadline - now));
 }
 
 }  // namespace patina::app

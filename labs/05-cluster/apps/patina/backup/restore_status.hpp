@@ -7,7 +7,7 @@
 //   co_await restore_obstacle(node, time)   the final error that the node's clients get during a
 //                                           restore; or an error that is not final, if the node
 //                                           cannot tell within that time
-//   co_await health_obstacle(node)          Node::check_health, and then that
+//   co_await health_obstacle(node)          Node::check_health, and then that, in one second
 // Thread rule: the executor's thread.
 #pragma once
 
