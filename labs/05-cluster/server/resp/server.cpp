@@ -180,6 +180,7 @@ Task<bool> Server::run_commands(Connection& client) {
     const std::size_t begun = client.pipeline.size();
     Pipeline::Replies replies = co_await client.member.guard(client.pipeline.step());
     if (replies.empty()) {
+      client.session.drop_transactions();
       for (std::size_t i = 0; i < begun; ++i)
         client.replies += error("UNDETERMINED the node stopped before this command had ended");
       break;

@@ -112,6 +112,7 @@ class Session {
   void release() { footprint_.end_command(kept_bytes()); }
 
   Task<void> expire_in_time();
+  void drop_transactions() { explicit_.clear(); }  // after the task of run() was dropped
   void name_client(std::string address) { explicit_.name_client(std::move(address)); }
   void abandon_by(Abandonment* abandonment) { abandonment_ = abandonment; }
 
