@@ -6,10 +6,9 @@
 
 #include <patina/mvcc/locking.hpp>
 #include <patina/oneshot.hpp>
+#include <server/resp/plain_reads.hpp>
 #include <server/resp/transaction_errors.hpp>
 
-#include <bitset>
-#include <functional>
 #include <set>
 
 namespace patina::resp {
@@ -71,7 +70,7 @@ class PessimisticMode final : public TransactionMode {
         co_return error("ERR " + std::string(row.name) +
                         " names no keys to lock: run it outside a pessimistic transaction");
     } else {
-      note_plain_read(keys_of(row, words));
+      plain_reads_.add(row, words);
     }
     std::erase_if(keys, [this](const std::string& key) {
       // Do not lock a key that is too long: the command itself will reject it.
@@ -81,7 +80,7 @@ class PessimisticMode final : public TransactionMode {
       co_return error("ERR a pessimistic transaction locks at most " + std::to_string(locks_max) +
                       " keys: use several transactions");
     for (const std::string& key : keys) {
-      const bool was_read = row.writes && plain_reads_[bit_of(key)];
+      const bool was_read = row.writes && plain_reads_.has_seen(key);
       auto locking = was_read ? lock_if_unchanged(key) : lock(key);
       std::optional<std::string> failure = co_await std::move(locking);
       if (failure) co_return failure;
@@ -96,15 +95,6 @@ class PessimisticMode final : public TransactionMode {
   }
 
  private:
-  [[nodiscard]] std::size_t bit_of(std::string_view key) const {
-    return std::hash<std::string_view>()(key) % plain_reads_.size();
-  }
-
-  void note_plain_read(const std::vector<std::string_view>& keys) {
-    if (keys.empty()) plain_reads_.set();  // a scan may have read any key
-    for (const std::string_view key : keys) plain_reads_.set(bit_of(key));
-  }
-
   // Locks a key that the client may have read from the snapshot. If the key has another value by
   // now, a write that is based on that read would lose the other client's update.
   Task<std::optional<std::string>> lock_if_unchanged(std::string key) {
@@ -113,7 +103,8 @@ class PessimisticMode final : public TransactionMode {
     std::optional<std::string> failure = co_await lock(key);
     if (failure) co_return failure;
     const auto newest = co_await transaction().get(key);
-    if (newest.has_value() && newest.value() == seen.value()) co_return std::nullopt;
+    if (newest.has_value() && !plain_reads_.is_outdated(key, seen.value(), newest.value()))
+      co_return std::nullopt;
     co_return error("CONFLICT " + key +
                     " has changed since the snapshot that this transaction has read: begin again, "
                     "and read it with GET key FOR UPDATE");
@@ -144,8 +135,7 @@ class PessimisticMode final : public TransactionMode {
   }
 
   Footprint& footprint_;
-  // A Bloom filter of the keys that were read without a lock. A false hit costs at most a conflict.
-  std::bitset<16'384> plain_reads_;
+  PlainReads plain_reads_;
   std::shared_ptr<mvcc::LockingTransaction> locking_;
   // Destroying it makes keep_locks() release the locks.
   std::optional<OneshotSender<bool>> lifeline_;

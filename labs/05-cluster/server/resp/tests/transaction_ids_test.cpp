@@ -147,6 +147,21 @@ TEST_CASE("A pessimistic transaction loses no update of a key that it has read w
   }
 }
 
+TEST_CASE("A pessimistic write has no conflict over a value that its transaction has not read") {
+  TwoClients world;
+  world.ann(std::string("SET a 100; BEGIN PESSIMISTIC; ") +
+            GENERATE("GET b", "RANGE b c", "KEYS *"));
+  world.bob("INCRBY a 50");
+  CHECK(world.ann("INCR a; COMMIT") == ":151 +OK");
+}
+
+TEST_CASE("A pessimistic transaction does not overwrite a key that was missing from its list") {
+  TwoClients world;
+  world.ann("BEGIN PESSIMISTIC; KEYS *");
+  world.bob("SET a 1");
+  CHECK_THAT(world.ann("SET a 2"), StartsWith("-CONFLICT a has changed"));
+}
+
 TEST_CASE("A connection has a limited number of transactions, and failed ones do not count") {
   TwoClients world;
   std::set<std::string> all;
