@@ -189,9 +189,9 @@ std::optional<Finding> finding_of(const std::string& choices) {
   words >> word;
   finding.is_unfair = word == "unfair" || runtime != nullptr;
   if (word == "unfair") words >> word;
-  finding.is_weak = word == "weak;";
-  if (!finding.is_weak && word != "sequential;") return std::nullopt;
-  bool is_schedule = true;
+  finding.is_weak = word.starts_with("weak;");
+  if (!finding.is_weak && !word.starts_with("sequential;")) return std::nullopt;
+  bool is_schedule = !word.ends_with(";;");  // the schedule may be empty
   while (words >> word) {
     unsigned thread = 0;
     unsigned count = 0;

@@ -161,3 +161,8 @@ TEST_CASE("Moves are read as they are written, and nothing else is") {
 }
 
 }  // namespace
+
+TEST_CASE("The choices of a failure can be read again, even if its schedule is empty") {
+  for (const std::string text : {"sequential;;", "weak;; 0 1", "weak; 0x1 1x2; 1"})
+    CHECK(explore::choices_of(explore::finding_of(text).value()) == text);
+}
