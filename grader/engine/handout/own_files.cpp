@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/git.hpp>
+#include <grader/course/starters/added_files.hpp>
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/own_files.hpp>
@@ -85,6 +86,36 @@ bool is_used_by_code(const Course& course, const std::string& path, const Course
   });
 }
 
+// The lab in one of whose built folders this source lies; null if it is no such source.
+const Lab* lab_of_source(const Course& course, const std::string& path) {
+  static const Pattern source(R"(labs/[^/]+/(tests|given|server|apps|bench)/.*\.(cpp|cmake))");
+  if (!source.matches(path)) return nullptr;
+  for (const Lab& lab : course.labs)
+    if (path.starts_with("labs/" + lab.folder + "/")) return &lab;
+  return nullptr;
+}
+
+// The build would compile any source in a lab's folders, even an exam's answer that was only saved
+// there. So a teacher's source counts as a part of the lab only if another of their edits says so.
+bool is_declared(const Course& course, const Lab& lab, const std::string& path,
+                 const CoursePaths& own, const CoursePaths& changed) {
+  const std::string folder = "labs/" + lab.folder + "/";
+  if (own.contains(folder + "lab.json")) return true;
+  if (path.starts_with(folder + "bench/") && changed.contains(folder + "bench/rows.json"))
+    return true;
+  for (const LabProgram& program : lab.programs)
+    if (const std::string app = folder + "apps/" + program.name + "/";
+        path.starts_with(app) && own.contains(app + "main.cpp"))
+      return true;
+  const std::string text = read_text(course.root / path);
+  for (const auto& test : lab.tests)
+    if (has(text, "[" + test.id + "]")) return true;
+  const std::vector<IncludedName> included = included_names(text);  // first its own header
+  return !included.empty() && std::ranges::any_of(changed, [&](const std::string& header) {
+    return header.ends_with("/" + included.front().name) && !has(header, "/src/");
+  });
+}
+
 }  // namespace
 
 std::set<std::string> unneeded_files(const Course& course, const std::set<std::string>& all,
@@ -104,7 +135,10 @@ std::set<std::string> unneeded_files(const Course& course, const std::set<std::s
 
   const auto is_needed = [&](const std::string& path) {
     if (needs_link(path)) return linked.contains(path);
-    return !own.contains(path) || is_found_by_place(path) ||
+    if (!own.contains(path)) return true;
+    if (const Lab* const lab = lab_of_source(course, path))
+      return is_declared(course, *lab, path, own, changed);
+    return is_found_by_place(path) ||
            (is_in_built_folder(path) && is_used_by_code(course, path, all, changed));
   };
   CoursePaths unneeded = all;

@@ -5,9 +5,9 @@
 //
 // Interface: unneeded_files(course, all, added) returns those of `all` that stay out of handouts
 // and packages. `added` are the files that are known to be the teacher's. Such a file is needed if
-// the build compiles it, if compiled code uses it, or if it is a new task's page or is linked from
-// one. git cannot tell who added a file if the course came as a zip, so a document that no page
-// links to stays out too.
+// lab.json names its test or program, if it implements a new or changed header, if compiled code
+// uses it, or if it is a new task's page or is linked from one. git cannot tell who added a file if
+// the course came as a zip, so a document that no page links to stays out too.
 // Thread rule: the same as for os::run_process.
 #pragma once
 

@@ -66,13 +66,17 @@ TEST_CASE("own files: new tests go with what they use, and a new chapter with it
   const Names needed = {"docs/mine.md",
                         "docs/pictures/mine.png",
                         "grader/hidden/01-ownership/1a/new.cpp",
+                        lab + "given/helper/helper.cpp",
                         lab + "include/helper.hpp",
                         lab + "tests/1a/new.cpp",
                         lab + "tests/transcripts/story.txt"};
-  const Names unused = {lab + "include/key.hpp", lab + "tests/transcripts/key.txt"};
+  const Names unused = {lab + "apps/midterm/main.cpp", lab + "bench/key.cpp",
+                        lab + "include/key.hpp", lab + "tests/1a/key.cpp",
+                        lab + "tests/transcripts/key.txt"};
   for (const Names& files : {needed, unused})
     for (const std::string& file : files) clone.folder.write(file, "// new\n");
-  clone.folder.write(lab + "tests/1a/new.cpp", "#include <helper.hpp>\nplay(\"story\");\n");
+  clone.folder.write(lab + "tests/1a/new.cpp", "#include <string>\n\"[1a.02]\" play(\"story\");\n");
+  clone.folder.write(lab + "given/helper/helper.cpp", "#include <helper.hpp>\n");
   clone.folder.write("docs/mine.md", "![A picture](pictures/mine.png)\n");
   clone.replace(lab + "lab.json", "docs/01.md#1a-box", "docs/mine.md");
   clone.replace(lab + "README.md", "# Lab 01", "# Lab 01\n\n[Ours](../../docs/01.md)");
