@@ -22,7 +22,7 @@ std::string deadlock_reply(const std::vector<mvcc::Hold::Wait>& cycle) {
     text += is_own ? "this transaction (" + name(wait.waiter) + ")" : "; " + name(wait.waiter);
     text += " waits for \"" + wait.key.substr(0, 128) + "\", locked by " + name(wait.holder);
   }
-  return error(text + ". It is rolled back: begin again");
+  return error(text + ". It is rolled back: end it, and begin again");
 }
 
 // Sends heartbeats until the mode is destroyed, and then releases the locks that are left.
