@@ -67,6 +67,8 @@ def assert_closed(nodes, node):
         with pytest.raises(ReplyError, match="^RESTORING"):
             client(*words)
     assert nodes.health_status(node) == 503
+    assert "\npatina_ready 0\n" in nodes.page(node, "/metrics")
+    wait_until(lambda: "RESTORING" in nodes.page(node, "/status"))
 
 
 def test_a_restore_that_was_killed_keeps_clients_out_until_it_is_finished(patina, run, cluster, tmp_path):

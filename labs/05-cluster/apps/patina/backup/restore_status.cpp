@@ -17,6 +17,11 @@ Task<Obstacle> restore_obstacle(cluster::Node& node, std::chrono::milliseconds t
   co_return mvcc::Unreachable{"this node cannot tell yet whether a restore is unfinished"};
 }
 
+Task<Obstacle> restore_obstacle(cluster::Node& node, const cluster::ReplicaSurvey& survey) {
+  if (survey.leaderless > 0) co_return std::nullopt;
+  co_return co_await restore_obstacle(node);
+}
+
 Task<Obstacle> health_obstacle(cluster::Node& node) {
   const Time deadline = co_await time_now() + std::chrono::seconds(1);
   std::string why = co_await node.check_health();

@@ -22,6 +22,8 @@ using Obstacle = std::optional<mvcc::Unreachable>;
 
 Task<Obstacle> restore_obstacle(cluster::Node& node,
                                 std::chrono::milliseconds time_max = std::chrono::seconds(1));
+// The same, but it asks nobody while the survey shows a Raft group without a leader.
+Task<Obstacle> restore_obstacle(cluster::Node& node, const cluster::ReplicaSurvey& survey);
 Task<Obstacle> health_obstacle(cluster::Node& node);
 
 }  // namespace patina::app

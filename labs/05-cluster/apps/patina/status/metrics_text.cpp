@@ -77,7 +77,6 @@ void add_survey(Exposition& metrics, const cluster::ReplicaSurvey& survey) {
                 "Replicas of a node that are far behind, still being copied, or not voting yet");
   for (const auto& [node, count] : survey.behind)
     metrics.add({{"node", raft::to_string(node)}}, survey.lagging(node));
-  add_number(metrics, survey.is_ready() ? 1 : 0, "patina_ready", "1 if patina wait would succeed");
 }
 
 void add_disk(Exposition& metrics, const std::string& folder) {
@@ -110,7 +109,7 @@ std::uint64_t resident_bytes() {
 
 std::string metrics_text(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
                          std::size_t silent, std::size_t clients, const Measures& measures,
-                         const std::string& data_folder) {
+                         const std::string& data_folder, bool is_ready) {
   Exposition metrics;
   add_book(metrics, measures.commands(), "patina_command_seconds", "patina_command_failures_total",
            "Latency of client commands");
@@ -137,6 +136,7 @@ std::string metrics_text(const cluster::NodeStatus& status, const cluster::Repli
   add_number(metrics, milliseconds_of(status.safepoint) / 1000, "patina_safepoint_seconds",
              "Unix time before which old versions are collected");
   add_survey(metrics, survey);
+  add_number(metrics, is_ready ? 1 : 0, "patina_ready", "1 if patina wait would succeed");
   metrics.begin("patina_log_lines_dropped_total", Exposition::counter,
                 "Lines that standard error did not take");
   metrics.add({}, dropped_log_lines());

@@ -19,7 +19,7 @@ namespace patina::app {
 
 std::string metrics_text(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
                          std::size_t silent, std::size_t clients, const Measures& measures,
-                         const std::string& data_folder);
+                         const std::string& data_folder, bool is_ready);
 std::uint64_t resident_bytes();  // of this process
 
 }  // namespace patina::app

@@ -66,14 +66,16 @@ Task<http::Reply> Site::answer(http::Request request) {
     co_return reply("text/javascript; charset=utf-8", std::string(page_script()));
   if (path == "/metrics") {
     const cluster::ReplicaSurvey survey = co_await node_.survey();
+    const Obstacle restore = co_await restore_obstacle(node_, survey);
     co_return reply(seeing::Exposition::content_type,
                     metrics_text(node_.status(), survey, node_.silent().size(), clients_.clients(),
-                                 measures_, data_folder_));
+                                 measures_, data_folder_, survey.is_ready() && !restore));
   }
   if (path == "/status") {
     const cluster::ReplicaSurvey survey = co_await node_.survey();
+    const Obstacle restore = co_await restore_obstacle(node_, survey);
     co_return reply(json, status_json(node_.status(), survey, node_.silent(), clients_.clients(),
-                                      measures_, key_display()));
+                                      measures_, key_display(), restore));
   }
   if (path == "/health") {
     const Obstacle obstacle = co_await health_obstacle(node_);

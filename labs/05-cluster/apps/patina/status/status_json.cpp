@@ -158,12 +158,13 @@ std::string region_json(const cluster::NodeStatus& status, const cluster::GroupS
 
 std::string status_json(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
                         const std::vector<cluster::NodeId>& silent, std::size_t clients,
-                        const Measures& measures, KeyDisplay keys) {
+                        const Measures& measures, KeyDisplay keys, const Obstacle& restore) {
   std::vector<std::string> missing;
   for (const cluster::NodeId node : silent) missing.push_back(json::number(node.value()));
   std::vector<std::string> warnings;
   for (const std::string& warning : status_warnings(status, silent, survey))
     warnings.push_back(json::text(warning));
+  if (restore && restore->is_final) warnings.push_back(json::text(restore->why));
   return json::object({{"node", json::number(status.id.value())},
                        {"version", json::text(PATINA_VERSION)},
                        {"silent", json::list(missing)},

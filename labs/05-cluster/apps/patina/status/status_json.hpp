@@ -11,6 +11,7 @@
 // Thread rule: pure functions.
 #pragma once
 
+#include "backup/restore_status.hpp"
 #include "node/measures.hpp"
 
 #include <server/common/node_config.hpp>
@@ -27,7 +28,7 @@ inline constexpr const char* hidden_key = "(hidden)";
 
 std::string status_json(const cluster::NodeStatus& status, const cluster::ReplicaSurvey& survey,
                         const std::vector<cluster::NodeId>& silent, std::size_t clients,
-                        const Measures& measures, KeyDisplay keys);
+                        const Measures& measures, KeyDisplay keys, const Obstacle& restore);
 std::string regions_json(const cluster::NodeStatus& status, KeyDisplay keys);
 
 }  // namespace patina::app
