@@ -39,6 +39,8 @@ Task<std::string> ExplicitTransactions::run(Words words, mvcc::Timestamp& start)
   if (words.size() < 2) co_return error(transaction_syntax_error);
   if (is_word(words[1], "BEGIN")) co_return co_await begin(words, start);
   ExplicitTransaction* const transaction = env_.ids->find(words[1]);
+  if (transaction == nullptr && words.size() == 2)  // such as TXN COMMIT
+    co_return error(transaction_syntax_error);
   if (transaction == nullptr || !transaction->belongs_to(env_))
     co_return refuse_stranger(transaction, words);
   start = transaction->start();

@@ -53,6 +53,7 @@ TEST_CASE("A command with an unknown id does not run, and its COMMIT is undeterm
   CHECK_THAT(world.ann(txn + "ROLLBACK"), StartsWith("-NOTXN"));
   CHECK_THAT(world.ann(txn + "COMMIT"), StartsWith("-UNDETERMINED"));
   CHECK_THAT(world.ann("TXN SET a 1"), StartsWith("-NOTXN"));
+  CHECK_THAT(world.ann("TXN COMMIT"), StartsWith("-ERR syntax error"));
   CHECK(world.ann("DBSIZE") == ":0");
 }
 
