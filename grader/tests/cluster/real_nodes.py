@@ -111,10 +111,15 @@ class Nodes:
     def servers(self):
         return "--server=" + ",".join(self.address("redis", node) for node in self.ids)
 
-    def metric(self, node, name):
+    def page(self, node, path):
         with self.connect(node, "http") as link:
-            link.sendall(b"GET /metrics HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")
-            return sum(int(line.split()[-1]) for line in link.makefile() if line.startswith(name))
+            link.sendall(f"GET {path} HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".encode())
+            head, body = link.makefile("rb").read().decode().split("\r\n\r\n", 1)
+        assert head.startswith("HTTP/1.1 200")
+        return body
+
+    def metric(self, node, name):
+        return sum(int(line.split()[-1]) for line in self.page(node, "/metrics").splitlines() if line.startswith(name))
 
     def health_status(self, node):
         with self.connect(node, "http") as link:

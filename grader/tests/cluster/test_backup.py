@@ -67,7 +67,7 @@ def assert_closed(nodes, node):
         with pytest.raises(ReplyError, match="^RESTORING"):
             client(*words)
     assert nodes.health_status(node) == 503
-    assert "\npatina_ready 0\n" in nodes.page(node, "/metrics")
+    assert nodes.metric(node, "patina_ready") == 0
     wait_until(lambda: "RESTORING" in nodes.page(node, "/status"))
 
 

@@ -10,14 +10,6 @@ import pytest
 from real_nodes import Nodes, wait_until
 
 
-def page(nodes, node, path):
-    with nodes.connect(node, "http") as link:
-        link.sendall(f"GET {path} HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".encode())
-        head, body = link.makefile("rb").read().decode().split("\r\n\r\n", 1)
-    assert head.startswith("HTTP/1.1 200")
-    return body
-
-
 @pytest.mark.parametrize("has_password", [False, True])
 def test_only_a_node_without_a_password_shows_keys(patina, tmp_path, has_password):
     (tmp_path / "password").write_text("secret-word\n")
@@ -28,13 +20,13 @@ def test_only_a_node_without_a_password_shows_keys(patina, tmp_path, has_passwor
             client("AUTH", "secret-word")
         client("SET", "secret-key", "secret-value")
         client("SPLIT", "secret-boundary")
-        slow = json.loads(page(nodes, 1, "/status"))["slow_commands"]
+        slow = json.loads(nodes.page(1, "/status"))["slow_commands"]
         (start,) = (each["transaction"] for each in slow if each["kind"] == "SET")
         with_keys = ["/status", "/regions", "/slow", f"/debug/txn/{start}"]
         paths = [*with_keys, "/", "/health", "/metrics", "/debug/audit"]
-        assert [path for path in paths if "secret" in page(nodes, 1, path)] == ([] if has_password else with_keys)
-        assert "kind=SET" in page(nodes, 1, "/slow")
-        assert [region["position"] for region in json.loads(page(nodes, 1, "/regions"))["regions"][1:]] == [0, 1]
+        assert [path for path in paths if "secret" in nodes.page(1, path)] == ([] if has_password else with_keys)
+        assert "kind=SET" in nodes.page(1, "/slow")
+        assert [region["position"] for region in json.loads(nodes.page(1, "/regions"))["regions"][1:]] == [0, 1]
         if has_password:
             wait_until(lambda: "key secret-key: put, committed" in (tmp_path / "log").read_text())
 
@@ -45,7 +37,7 @@ def replicas_in_status(text):
 
 
 def replicas_on_page(nodes, node):
-    shown = json.loads(page(nodes, node, "/regions"))
+    shown = json.loads(nodes.page(node, "/regions"))
     return {region["region"]: [replica["node"] for replica in region["replicas"]]
             for region in shown["regions"] + shown["elsewhere"]}
 
@@ -66,5 +58,5 @@ def test_the_page_and_status_show_a_region_that_neither_this_node_nor_the_placem
             wait_until(lambda: replicas_on_page(nodes, observer) == expected)
             assert replicas_in_status(nodes.ask(observer, "STATUS")) == expected
         wait_until(lambda: "no leader is known" in nodes.ask(observer, "STATUS"))
-        warnings = json.loads(page(nodes, observer, "/status"))["warnings"]
+        warnings = json.loads(nodes.page(observer, "/status"))["warnings"]
         assert warnings and set(warnings) <= set(nodes.ask(observer, "STATUS").splitlines())
