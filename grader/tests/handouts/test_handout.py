@@ -59,7 +59,7 @@ def test_a_class_gets_its_handout_its_fixes_and_complete_labs(course, teach, git
         text = page.read_text()
         assert not re.search(FULL_COURSE_ONLY, text)
         assert "./grade submit 01" in text
-        assert [link for link in re.findall(r"\]\(([^):#]*)[#)]", text) if not (page.parent / link).exists()] == []
+        assert [link for link in re.findall(r"\]\(([^):# ]*)[#)]", text) if not (page.parent / link).exists()] == []
     begin_work(mine)
     box = mine / "labs" / BOX
 
