@@ -7,7 +7,7 @@
 //   Points                            an exact fraction; rounded once, by rounded()
 //   Failure                           the story of one red test, ready to be told
 //   Receipt                           which files of a submission were judged (receipt.hpp)
-//   TestResult, TaskResult, LabResult, RunResult
+//   TestResult, RuleResult, TaskResult, LabResult, RunResult
 //
 // Invariants: a TaskResult holds every test of the task that was asked for, in manifest order.
 // Thread rule: plain values.
@@ -158,6 +158,17 @@ struct TestResult {
   bool needs_checked = false;  // only `run --checked` gives this failure
   std::string event_log;       // printable lines, if the request has asked for them
   std::string debrief;         // what the test reveals once it passes
+  std::string blocked_by;      // of a passing test without points: the test that took them away
+};
+
+// The tests of one task that check the same rule. They earn their points together.
+struct RuleResult {
+  std::string id;
+  Points score;  // of the tests that ran
+  Points max;
+  Points worth;               // `max`, and the points of the tests that did not run
+  std::string blocked_by;     // the first test that ran and did not pass; empty if there is none
+  bool is_undecided = false;  // nothing blocks it yet, but some of its tests did not run
 };
 
 struct TaskResult {
@@ -169,8 +180,14 @@ struct TaskResult {
   std::string base;  // "solutions" if any earlier task that it ran on came from there, or "labs"
   // Judge mode: it did not build on the reference, and ran on the learner's files of these tasks.
   std::vector<std::string> own_base;
-  // All or nothing, and no test has failed. The score holds only if those that did not run pass.
-  bool is_undecided = false;
+  bool is_all_or_nothing = false;
+  bool is_undecided = false;  // the score holds only if the tests that did not run pass
+  bool is_partial = false;    // some public tests were not asked for, so the score says little
+  // Unlike `score` and `max`, the next three also count the tests that did not run.
+  Points worth;
+  Points at_most;                 // the score if all those tests pass
+  Points at_stake;                // the part of `at_most` that they can take away
+  std::vector<RuleResult> rules;  // empty for a project, and for all or nothing
   std::vector<TestResult> tests;
 };
 

@@ -32,8 +32,8 @@ CheckReport check_course(const Course& course) {
   CheckReport report;
   for (const auto check :
        {check_manifest, check_tests, check_named_rules, check_starters, check_proofs, check_pages,
-        check_book, check_catalogue, check_style, check_words, check_awaits, check_rooms,
-        check_translations})
+        check_steps, check_book, check_catalogue, check_style, check_words, check_awaits,
+        check_rooms, check_translations})
     check(course, report);
   for (const Lab& lab : course.labs)
     if (lab.is_growing) forgive_growing(lab, report);

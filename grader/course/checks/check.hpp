@@ -11,6 +11,7 @@
 //   check_starters          starters against solutions; the sizes of regions; stray files
 //   check_proofs            mutants and alternates
 //   check_pages             hints, the labs' indexes, the tasks' pages
+//   check_steps             half of a core task's steps earn a tenth of its points
 //   check_book              code and links on every page (snippets.hpp)
 //   check_catalogue         the catalogue of sentences against the sources, both ways
 //   check_style             licence headers, lengths of lines, files and functions
@@ -55,6 +56,7 @@ void check_named_rules(const Course& course, CheckReport& report);
 void check_starters(const Course& course, CheckReport& report);
 void check_proofs(const Course& course, CheckReport& report);
 void check_pages(const Course& course, CheckReport& report);
+void check_steps(const Course& course, CheckReport& report);
 void check_book(const Course& course, CheckReport& report);
 void check_catalogue(const Course& course, CheckReport& report);
 void check_translations(const Course& course, CheckReport& report);

@@ -95,24 +95,36 @@ std::string ratio(const Count& count) {
   return fmt::format("{}/{}", count.passed, count.is_whole() ? count.judged : count.all);
 }
 
+std::string rule_rows(const Teller& teller, const TaskResult& task) {
+  if (!shows_rules(task)) return "";
+  std::string text;
+  for (const RuleResult& rule : task.rules)
+    text += fmt::format("| | {} | {} | {} | {} |\n", escape_markdown(rule_text(rule)),
+                        ratio(count(teller.course, task, Visibility::open, rule.id)),
+                        ratio(count(teller.course, task, Visibility::hidden, rule.id)),
+                        points_text(rule));
+  return text;
+}
+
 std::string summary(const Teller& teller) {
   std::string text;
   for (const LabResult& lab : teller.run.labs) {
     text += fmt::format("\n## {} {}  {}", escape_markdown(lab.id), escape_markdown(lab.title),
-                        points_text(lab));
-    if (!lab.bonus_max.is_zero())
-      text += "  " + say("report.bonus", lab.bonus.text(), lab.bonus_max.text());
+                        points_text(teller.course, lab));
     text += fmt::format("\n\n| | {} | {} | {} | {} |\n|---|---|---:|---:|---:|\n",
                         say("report.column-task"), say("report.column-tests"),
                         say("report.column-hidden"), say("report.column-points"));
-    for (const TaskResult& task : lab.tasks)
+    for (const TaskResult& task : lab.tasks) {
       text += fmt::format("| {} | {} {} | {} | {} | {} |\n",
                           one_line(mark(teller, verdict_of(task))), escape_markdown(task.id),
                           escape_markdown(task.title),
                           ratio(count(teller.course, task, Visibility::open)),
                           ratio(count(teller.course, task, Visibility::hidden)), points_text(task));
-    for (const std::string& note : undecided_notes(lab)) text += "\n" + note + "\n";
-    if (!lab.not_judged.is_zero())
+      text += rule_rows(teller, task);
+    }
+    const std::vector<std::string> notes = undecided_notes(lab);
+    for (const std::string& note : notes) text += "\n" + note + "\n";
+    if (notes.empty() && !lab.not_judged.is_zero())
       text += "\n" + say("github.not-judged", lab.not_judged.text()) + "\n";
   }
   return text;

@@ -10,6 +10,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/report/formats/report.hpp>
 #include <grader/report/receipt.hpp>
+#include <grader/report/tally.hpp>
 #include <grader/report/terminal/text_parts.hpp>
 #include <grader/report/told.hpp>
 
@@ -38,7 +39,7 @@ Json json_of(const RunResult& run, const Course& course, const TaskResult& task,
           {"score", is_scored ? test.score.rounded() : 0.0},
           {"max_score", is_scored ? test.max.rounded() : 0.0},
           {"status", is_good ? "passed" : "failed"},
-          {"output", story},
+          {"output", story + why_no_points(task, test)},
           {"output_format", "text"},
           {"tags", Json::array({task.id, visibility, to_string(test.verdict)})},
           {"visibility", "visible"},

@@ -29,6 +29,14 @@ Json json_of(const LifeEvent& event) {
           {"broken", text_or_null(event.broken)}};
 }
 
+Json json_of(const RuleResult& rule) {
+  return {{"id", rule.id},
+          {"score", rule.score.rounded()},
+          {"max", rule.max.rounded()},
+          {"blocked_by", text_or_null(rule.blocked_by)},
+          {"undecided", rule.is_undecided}};
+}
+
 Json json_of(const TestResult& test);
 Json json_of(const TaskResult& task);
 Json json_of(const LabResult& lab);
@@ -65,6 +73,7 @@ Json json_of(const TestResult& test) {
           {"verdict", to_string(test.verdict)},
           {"score", test.score.rounded()},
           {"max", test.max.rounded()},
+          {"blocked_by", text_or_null(test.blocked_by)},
           {"message", test.message},
           {"rule", test.rule},
           {"broken_rule", text_or_null(test.broken_rule)},
@@ -90,6 +99,7 @@ Json json_of(const TaskResult& task) {
           {"max", task.max.rounded()},
           {"undecided", task.is_undecided},
           {"base", text_or_null(task.base)},
+          {"rules", list_of(task.rules)},
           {"tests", list_of(task.tests)}};
 }
 

@@ -9,6 +9,7 @@
 #include <grader/report/formats/report.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/receipt.hpp>
+#include <grader/report/tally.hpp>
 #include <grader/report/terminal/text_parts.hpp>
 #include <grader/report/told.hpp>
 
@@ -59,12 +60,13 @@ std::string outcome(const RunResult& run, const Course& course, const TestResult
 }
 
 std::string case_of(const RunResult& run, const Course& course, const LabResult& lab,
-                    const TestResult& test) {
+                    const TaskResult& task, const TestResult& test) {
   const ReportOptions options;
   const Teller teller{run, course, options, Paint(false), 0};
   std::string body = outcome(run, course, test);
-  if (!test.output.empty())
-    body += "      <system-out>" + escape_markup(test.output) + "</system-out>\n";
+  const std::string why = why_no_points(task, test);
+  const std::string output = why.empty() ? test.output : why + "\n" + test.output;
+  if (!output.empty()) body += "      <system-out>" + escape_markup(output) + "</system-out>\n";
   const std::string begin =
       "    <testcase" + attribute("name", test.id + " " + headline(teller, test)) +
       attribute("classname", "patina." + lab.id + "." + test.task) +
@@ -92,7 +94,7 @@ std::string junit_report(const RunResult& run, const Course& course) {
       for (const TestResult& test : task.tests) {
         add(totals, test);
         add(all, test);
-        cases += case_of(clean, course, lab, test);
+        cases += case_of(clean, course, lab, task, test);
       }
       if (const std::string receipt = receipt_text(clean); suites.empty() && !receipt.empty())
         cases += "    <system-out>" + escape_markup(receipt) + "</system-out>\n";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// What a run amounts to: a row a task, a line a lab. Denominators are always there.
+// What a run amounts to: a row a task or a rule, a line a lab. Denominators are always there.
 #include <grader/course/catalogue.hpp>
 #include <grader/report/tally.hpp>
 #include <grader/report/terminal/text_parts.hpp>
@@ -30,10 +30,7 @@ struct TableRow {
 TableRow row_of(const Teller& teller, const TaskResult& task) {
   const Count open = count(teller.course, task, Visibility::open);
   const Count hidden = count(teller.course, task, Visibility::hidden);
-  std::string points = points_text(task);
   const Task* entry = teller.course.task(task.id);
-  const bool are_points_part = entry != nullptr && !(task.max == Points(entry->points));
-  if (are_points_part) points = say("report.of-all", points, entry->points);
   std::string name = task.id + " " + task.title;
   const bool is_project = entry != nullptr && entry->is_project;
   if (!task.is_core) name += " " + say(is_project ? "report.project" : "report.stretch");
@@ -42,29 +39,19 @@ TableRow row_of(const Teller& teller, const TaskResult& task) {
     if (part.empty() && !counted.is_whole() && counted.judged > 0)
       part = say("report.part-only", text_of(counted), counted.all, counted.judged, counted.passed);
   return {mark(teller, verdict_of(task)),
-          {name, text_of(open), text_of(hidden), points},
+          {name, text_of(open), text_of(hidden), points_text(task)},
           part};
 }
 
-bool is_part_of_lab(const Teller& teller, const LabResult& lab) {
-  const Lab* entry = teller.course.lab(lab.id);
-  if (entry == nullptr) return false;
-  std::size_t judged = 0;
-  for (const TaskResult& task : lab.tasks)
-    if (task.is_core) judged += task.tests.size();
-  const auto of_core = [&](const Test& test) {
-    const Task* task = teller.course.task(test.task);
-    return task != nullptr && task->is_core;
+TableRow row_of(const Teller& teller, const TaskResult& task, const RuleResult& rule) {
+  const auto tests = [&](Visibility visibility) {
+    const Count counted = count(teller.course, task, visibility, rule.id);
+    return counted.all == 0 ? "" : text_of(counted);
   };
-  const auto all = std::count_if(entry->tests.begin(), entry->tests.end(), of_core);
-  return judged < static_cast<std::size_t>(all);
-}
-
-int core_points(const Lab& lab) {
-  int points = 0;
-  for (const Task& task : lab.tasks)
-    if (task.is_core) points += task.points;
-  return points;
+  return {pad("", 4),
+          {"  " + rule_text(rule), tests(Visibility::open), tests(Visibility::hidden),
+           points_text(rule)},
+          ""};
 }
 
 // A handout has no hidden tests.
@@ -111,31 +98,20 @@ std::string borrowed(const Teller& teller) {
   return text;
 }
 
-// Stretch tasks alone have no core points to tell of.
 std::string lab_line(const Teller& teller, const LabResult& lab) {
-  std::string line = fmt::format("{} {}", lab.id, lab.title);
-  // With a teacher's assignments, the total of a lab is nobody's grade.
-  const bool is_part = is_part_of_lab(teller, lab) && teller.course.syllabus.assignments.empty();
-  if (is_part && !lab.max.is_zero())
-    line += "  " + say("report.part-of-lab", lab.score.text(), lab.max.text(),
-                       core_points(*teller.course.lab(lab.id)));
-  else if (!is_part)
-    line += "  " + points_text(lab);
-  if (!lab.bonus_max.is_zero())
-    line += "  " + say("report.bonus", lab.bonus.text(), lab.bonus_max.text());
-  return teller.paint.strong(line) + "\n";
+  const std::string points = points_text(teller.course, lab);
+  const std::string name = lab.id + " " + lab.title;
+  return teller.paint.strong(points.empty() ? name : name + "  " + points) + "\n";
 }
 
 std::string notes_of(const Teller& teller, const LabResult& lab) {
   std::string text;
-  Points hidden;
   Points of_other_modes;
   for (const TaskResult& task : lab.tasks)
     for (const TestResult& test : task.tests)
-      if (test.verdict == Verdict::skipped)
-        (is_teachers(test) ? hidden : of_other_modes) += test.max;
-  for (const std::string& note : undecided_notes(lab)) text += "  " + note + "\n";
-  if (!hidden.is_zero()) text += "  " + say("report.not-judged-hidden", hidden.text()) + "\n";
+      if (test.verdict == Verdict::skipped && !is_teachers(test)) of_other_modes += test.max;
+  for (const std::string& note : undecided_notes(lab))
+    for (const std::string& line : wrap(note, teller.columns - 2)) text += "  " + line + "\n";
   if (!of_other_modes.is_zero())
     text += "  " + say("report.not-judged", of_other_modes.text(), modes_of_skipped(teller, lab)) +
             "\n";
@@ -172,10 +148,14 @@ std::string task_table(const Teller& teller) {
                    ""};
   std::vector<TableRow> rows{heading};
   std::string part;
+  bool has_rules = false;
   for (const LabResult& lab : teller.run.labs) {
     for (const TaskResult& task : lab.tasks) {
       rows.push_back(row_of(teller, task));
       if (part.empty()) part = rows.back().part;
+      if (!shows_rules(task, teller.options.verbose || teller.options.lists_all)) continue;
+      for (const RuleResult& rule : task.rules) rows.push_back(row_of(teller, task, rule));
+      has_rules = has_rules || !task.rules.empty();
     }
   }
   std::array<std::size_t, 4> widths{};
@@ -192,6 +172,7 @@ std::string task_table(const Teller& teller) {
     text += (&row == &rows.front() ? teller.paint.strong(line) : line) + "\n";
   }
   if (!part.empty()) text += "  " + part + "\n";
+  if (has_rules) text += "  " + say("report.rules-pay") + "\n";
   return text;
 }
 

@@ -19,8 +19,17 @@ const std::string marked_hints =
     "### 2. Where\n\nLook.\n\n<!-- for: copy -->\n\nThere.\n\n"
     "### 3. How\n\n<!-- for: end -->\n\n- So.\n\n<!-- for: copy -->\n\n- Thus.\n";
 
-std::string findings_with_mark(const std::string& from, const std::string& to) {
+// In this course 1a.02 has a rule of its own. 1a.01 and its hidden sibling have the other.
+std::string findings_with_mark(const std::string& from, const std::string& to,
+                               const std::string& weight_of_02 = "1") {
   const CourseFixture fixture;
+  const std::string of_lab = "labs/01-ownership/lab.json";
+  fixture.replace(of_lab, "\"own.once\"},\n    {\"id\": \"1a.h01\"",
+                  "\"own.twice\"},\n    {\"id\": \"1a.h01\"");
+  fixture.replace(of_lab, R"("rules": [)",
+                  R"("rules": [{"id": "own.twice", "sentence": "Twice.", "source": "The book"},)");
+  fixture.replace(of_lab, R"(1, "flavour": "compile")",
+                  weight_of_02 + R"(, "flavour": "compile")");
   fixture.folder.write(marked_hints_file, marked_hints);
   fixture.replace(marked_hints_file, from, to);
   std::string text;
@@ -56,6 +65,16 @@ TEST_CASE("course-check names each wrong mark in the hints") {
   CHECK(has(findings_with_mark("for: end", "for: copy"), "hint 3 of 1a says nothing"));
   CHECK(has(findings_with_mark("for: end", "for: end ned"), "ned, which is not a step"));
   CHECK(has(findings_with_mark("for: end", "for end"), "malformed mark"));
+}
+
+TEST_CASE("course-check demands that half of a core task's steps earn a tenth of its points") {
+  CHECK(findings_with_mark("end: 01", "end: 01", "45").empty());  // 5 of 50
+  CHECK(has(findings_with_mark("end: 01", "end: 01", "46"), "step end of hints.md, earn 5 of"));
+  // A test that the second step lists too does not pass after the first.
+  CHECK(has(findings_with_mark("copy: 02", "copy: 01-02"), "earn 0 of"));
+  // Of three steps, two count.
+  const std::string three = "copy: 02 -->\n<!-- step more: 01";
+  CHECK_FALSE(has(findings_with_mark("copy: 02", three), "a tenth"));
 }
 
 }  // namespace grader

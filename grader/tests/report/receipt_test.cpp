@@ -61,14 +61,3 @@ TEST_CASE("receipt: a doubt needs a human only where it has cost points") {
   verdict = Verdict::refused;
   CHECK(attention_of(run) == "refused");
 }
-
-TEST_CASE("receipt: the points of a handout's hidden tests stand apart from a sanitizer's") {
-  load_catalogue(PATINA_ROOT);
-  RunResult run = passing_run();
-  TestResult& test = run.labs[0].tasks[0].tests[0];
-  test.verdict = Verdict::skipped;
-  test.message = say("engine.skipped-absent");
-  const std::string report = text_report(run, sample_course(), {});
-  CHECK(has(report, ": " + test.max.text() + " points, of hidden tests"));
-  CHECK(has(report, ": " + run.labs[0].not_judged.text() + " points, of tests that need"));
-}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/engine/judge/score.hpp>
 #include <grader/tests/support/sample_run.hpp>
 
 namespace grader::tests {
@@ -39,28 +40,6 @@ std::string title_of(const std::string& id) {
 void set(TestResult& test, Verdict verdict, const std::string& message) {
   test.verdict = verdict;
   test.message = message;
-}
-
-// Shares out points as the engine does.
-void score(RunResult& run) {
-  const Course course = sample_course();
-  for (LabResult& lab : run.labs) {
-    for (TaskResult& task : lab.tasks) {
-      const int points = course.task(task.id)->points;
-      for (TestResult& test : task.tests) {
-        test.max = Points(points, static_cast<std::int64_t>(task.tests.size()));
-        if (test.verdict == Verdict::pass) test.score = test.max;
-        if (test.verdict == Verdict::skipped) {
-          lab.not_judged += test.max;
-          continue;
-        }
-        task.max += test.max;
-        task.score += test.score;
-      }
-      (task.is_core ? lab.score : lab.bonus) += task.score;
-      (task.is_core ? lab.max : lab.bonus_max) += task.max;
-    }
-  }
 }
 
 RunResult unscored_run() {
@@ -146,7 +125,7 @@ RunResult passing_run() {
   RunResult run = unscored_run();
   set(test_of(run, "1b.02"), Verdict::skipped, "Not judged here: this test needs --sanitize tsan.");
   run.base = {{"1a", "labs"}};
-  score(run);
+  score(sample_course(), run);
   return run;
 }
 
@@ -188,7 +167,7 @@ RunResult failing_run() {
   set(test_of(run, "1b.h01"), Verdict::crash, "The program touched memory that is not its own.");
   set(test_of(run, "1g.01"), Verdict::not_implemented, "Still to do: open a cell.");
   test_of(run, "1g.01").needs = "1b";
-  score(run);
+  score(sample_course(), run);
   return run;
 }
 
@@ -198,7 +177,7 @@ RunResult untouched_run() {
   for (TaskResult& task : run.labs[0].tasks)
     for (TestResult& test : task.tests)
       set(test, Verdict::not_implemented, "Still to do: own a value.");
-  score(run);
+  score(sample_course(), run);
   return run;
 }
 

@@ -11,7 +11,7 @@ import re
 
 BLOCK = re.compile(r"^<!-- transcript: (.*) -->\s*```.*\n((?:.*\n)*?)```", re.M)
 LISTED_TEST = r"  \w+ +\d[a-z]\.h?\d+ .*"
-TABLE_ROW = r" +task +tests .*|(  \w+ +|[ >] )\d[a-z] .*\d/\d.*"
+TABLE_ROW = r" +task +tests .*|(  \w+ +|[ >] )\d[a-z] .*\d/\d.*| {10}[a-z]+\.[a-z-]+.* \d+/\d.*"
 NUMBER = r"(\d+(?:\.\d+)?)"
 
 
@@ -35,7 +35,7 @@ def without_counts(line):
         line = re.sub(rf"{NUMBER}/{NUMBER}", share, " ".join(line.split()))
     elif re.match(r"0\d [A-Z]", line):  # a lab's points
         line = re.sub(rf"{NUMBER}/{NUMBER}", lambda ratio: f"{share(ratio)}/{ratio[2]}", line)
-    line = re.sub(rf"{NUMBER} of (?:the )?{NUMBER}(?= tests| points)", share, line)
+    line = re.sub(rf"{NUMBER} of (?:the )?{NUMBER}(?= tests)", share, line)
     line = re.sub(rf"{NUMBER}(?= (more )?tests| points, of tests| in all$)", "N", line)
     line = re.sub(r"(\(of |Other failing tests \(|/tests/\S+:)\d+", r"\1N", line)
     return re.sub(r"\| +\d+ \|", "| N |", line)  # the margin of a compiler's excerpt
