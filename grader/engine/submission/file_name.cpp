@@ -43,6 +43,15 @@ std::vector<std::string> lower_words(std::string_view text) {
   return words;
 }
 
+constexpr std::string_view name_separators = " -_.()";
+
+// Unlike lower_words(), this drops nothing but separators.
+std::vector<std::string> separated_words(std::string text) {
+  std::ranges::replace_if(
+      text, [](char c) { return name_separators.find(c) != std::string_view::npos; }, ' ');
+  return listed_words(text);
+}
+
 }  // namespace
 
 FileName::FileName(std::string_view path)
@@ -76,6 +85,28 @@ bool FileName::is_renamed(const FileName& original) const {
          std::all_of(at + static_cast<std::ptrdiff_t>(original.words.size()), words.end(),
                      is_decoration);
 }
+
+bool FileName::is_named_after(const FileName& original) const {
+  const std::string name = " " + in_lower_case(whole) + " ";
+  const std::string wanted = original.stem();
+  const std::size_t begin = name.find(wanted, 1);
+  if (wanted.empty() || begin == std::string::npos || begin + wanted.size() == name.size())
+    return false;
+  const std::string before = name.substr(0, begin);
+  const std::string after = name.substr(begin + wanted.size());
+  const auto may_precede = [](const std::string& word) {
+    return is_decoration(word) && !is_number_word(word);  // "2-1.md" is no copy of "1.md"
+  };
+  const auto may_follow = [&](const std::string& word) {
+    return is_decoration(word) || word == ending || word == original.ending;
+  };
+  return name_separators.find(before.back()) != std::string_view::npos &&
+         name_separators.find(after.front()) != std::string_view::npos && !has(after, ",") &&
+         std::ranges::all_of(separated_words(before), may_precede) &&
+         std::ranges::all_of(separated_words(after), may_follow);
+}
+
+std::string FileName::stem() const { return in_lower_case(whole.substr(0, whole.rfind('.'))); }
 
 bool FileName::is_cxx() const {
   const bool is_editors = whole.starts_with('.') || whole.ends_with('~') || whole.ends_with('#');

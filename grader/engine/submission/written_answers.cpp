@@ -11,12 +11,15 @@
 #include <grader/engine/submission/written_answers.hpp>
 
 #include <algorithm>
+#include <cassert>
 #include <iterator>
+#include <tuple>
 
 namespace grader {
 namespace {
 
-constexpr std::size_t texts_shown_max = 8;  // further texts only get a link
+// Besides one text for each part. Further texts only get a link.
+constexpr std::size_t extra_texts_shown_max = 8;
 constexpr std::size_t files_listed_max = 200;
 
 // The kinds of submitted files: the answer under its expected name, any other file that may be part
@@ -128,19 +131,44 @@ void shorten_list(std::vector<WrittenFile>& files) {
   files.push_back({name, "unused", hash.hex(), "", "", ""});
 }
 
-void note_answers(std::vector<WrittenFile>& files, Receipt& receipt) {
+void note_answers(std::vector<WrittenFile>& files, std::size_t parts, Receipt& receipt) {
   std::size_t texts = 0;
   for (WrittenFile& file : files) {
     if (file.kind == "unused") continue;
     std::erase(receipt.left_out, file.name);
     receipt.notes.push_back(say("syllabus.answer-taken", file.name));
-    if (file.text.empty() || ++texts <= texts_shown_max) continue;
+    if (file.text.empty() || ++texts <= parts + extra_texts_shown_max) continue;
     file.kind = "document";
     file.text.clear();
   }
 }
 
+// How closely the file is named after the part. A greater value is closer, and all files that are
+// not named after it get the least value.
+std::tuple<std::size_t, bool, bool> closeness_of_name(const std::string& file,
+                                                      const std::string& part) {
+  const FileName name(file);
+  const FileName original(part);
+  if (!name.is_named_after(original)) return {0, false, false};
+  return {original.stem().size(), name.ending == original.ending,
+          ("/" + file).ends_with("/" + part)};
+}
+
 }  // namespace
+
+bool is_answer_to(const WrittenFile& file, const std::string& part,
+                  const std::vector<std::string>& parts) {
+  assert(std::ranges::count(parts, part) > 0);
+  if (file.checksum.empty()) return false;
+  const auto closeness = closeness_of_name(file.name, part);
+  return std::ranges::none_of(parts, [&](const std::string& other) {
+    return closeness_of_name(file.name, other) > closeness;
+  });
+}
+
+bool is_answer_note(const std::string& note) {
+  return note.starts_with(say("syllabus.answer-taken", ""));
+}
 
 std::set<const Assignment*> with_written_part(const Course& course,
                                               const std::vector<const Test*>& tests) {
@@ -171,7 +199,9 @@ void take_answers(const Course& course, const std::set<const Assignment*>& assig
   }
   std::ranges::stable_partition(files, [](const auto& file) { return file.kind != "unused"; });
   shorten_list(files);
-  note_answers(files, submission.receipt);
+  std::size_t parts = 0;
+  for (const Assignment* assignment : assignments) parts += assignment->written.size();
+  note_answers(files, parts, submission.receipt);
   embedded.resize(std::min(embedded.size(), files_listed_max));
   std::ranges::move(embedded, std::back_inserter(files));
   if (unlisted > 0)
