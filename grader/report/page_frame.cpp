@@ -27,7 +27,7 @@ std::string page_head(const std::string& title, const std::vector<std::string_vi
 )",
                      markup_of(catalogue_language()), "style-src 'unsafe-inline'",
                      has_script ? "; script-src 'unsafe-inline'" : "",
-                     has_pictures ? "; img-src 'self' file:" : "", title, style);
+                     has_pictures ? "; img-src 'self' file: data:" : "", title, style);
 }
 
 std::string page_header(const std::string& heading) {

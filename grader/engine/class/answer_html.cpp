@@ -4,25 +4,27 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/answer_html.hpp>
-#include <grader/engine/class/class_sheet.hpp>
-#include <grader/engine/class/markdown.hpp>
+#include <grader/engine/class/answer_text.hpp>
 #include <grader/engine/submission/file_name.hpp>
 #include <grader/engine/submission/source_text.hpp>
+#include <grader/engine/submission/written_answers.hpp>
 #include <grader/report/printable.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cassert>
 #include <map>
 #include <set>
 
 namespace grader {
 namespace {
 
-using Blocks = std::vector<MarkdownBlock>;
+using PartIndices = std::vector<std::size_t>;
 
 std::string address_of_copy(const WrittenFile& file) {
-  return "records/answers/" + address_of(file.copy);
+  return "records/answers/" + markup_of(file.copy);
 }
 
 // An SVG file gets no link, because a browser that opens it directly runs its scripts.
@@ -39,152 +41,168 @@ std::string answer_remark(const std::string& sentence) {
   return R"(<p class="banner warn">)" + markup_of(sentence) + "</p>\n";
 }
 
-bool is_same_block(const MarkdownBlock& one, const MarkdownBlock& other) {
-  const bool is_renumbered =
-      one.marker.size() + other.marker.size() > 2 && one.marker != other.marker;
-  return one.kind == other.kind && !is_renumbered && is_same_code(one.text, other.text);
-}
-
-std::size_t shared_blocks(const Blocks& asked, const Blocks& answer) {
-  const auto is_shared = [&](const MarkdownBlock& block) {
-    return std::ranges::any_of(answer, [&](const auto& one) { return is_same_block(one, block); });
-  };
-  return static_cast<std::size_t>(std::ranges::count_if(asked, is_shared));
-}
-
-// Maps labels to addresses, from Markdown link definitions such as "[image1]: <heap.png>".
-std::map<std::string, std::string> labelled_addresses(const std::string& text) {
-  std::map<std::string, std::string> addresses;
-  for (const std::string& line : lines_of(text)) {
-    const std::size_t colon = line.find("]:");
-    if (!line.starts_with('[') || colon == std::string::npos) continue;
-    std::string address = without_margins(line.substr(colon + 2));
-    std::erase_if(address, [](char c) { return c == '<' || c == '>'; });
-    addresses.emplace(line.substr(1, colon - 1), address);
-  }
-  return addresses;
-}
-
 class AnswerWriter {
  public:
-  AnswerWriter(const std::vector<WrittenFile>& files, const std::vector<AskedPart>& parts)
-      : files_(files), parts_(parts) {}
-
-  std::string html() {
-    std::string texts;
-    for (const WrittenFile& file : files_)
-      if (file.kind == "markdown" || file.kind == "text") texts += captioned(file, text_of(file));
-    std::string unused;
-    for (const WrittenFile& file : files_) {
-      if (file.kind == "picture" && !shown_.contains(&file))
-        texts += captioned(file, image_of(file));
-      if (file.kind == "document")
-        texts += fmt::format(
-            "<p class=\"document\">{} {}</p>\n",
-            say(file.copy.empty() ? "class.answer-in-upload" : "class.answer-open-file"),
-            file_label(file));
-      if (file.kind == "unused") unused += "<li>" + file_label(file) + "</li>";
+  AnswerWriter(const AnswerCard& card, const std::vector<AnswerPart>& parts)
+      : card_(card), parts_(parts) {
+    std::vector<std::string> names;
+    for (const AnswerPart& part : parts) names.push_back(part.file);
+    for (const WrittenFile& file : card.files) {
+      PartIndices& indices = parts_of_[&file];
+      for (std::size_t index = 0; index < parts.size(); ++index)
+        if (is_answer_to(file, names[index], names)) indices.push_back(index);
+      groups_[indices].push_back(&file);
+      if (file.kind == "picture") add_picture(file);
     }
-    for (const AskedPart& part : parts_)
-      if (parts_.size() > 1 && !texts.empty() && !has_file_for(part))
-        texts += answer_remark(say("class.answer-no-part", FileName(part.file).whole));
-    if (texts.empty()) texts = answer_remark(say("class.answer-none"));
-    if (unused.empty()) return texts;
-    return texts + fmt::format("<div class=\"unused\">{} <ul>{}</ul></div>\n",
-                               say("class.answer-unused"), unused);
+    for (const WrittenFile& file : card.files)
+      for (const AnswerPicture& picture : pictures_named(file.text, pictures_))
+        named_in_[picture.name].insert(parts_of_.at(&file));
+  }
+
+  [[nodiscard]] std::string html() const {
+    std::string markup;
+    for (std::size_t index = 0; index < parts_.size(); ++index) markup += part_section(index);
+    for (const auto& [indices, files] : groups_) {
+      const std::string body = indices.size() > 1 ? files_html(indices) : "";
+      if (body.empty()) continue;
+      markup += fmt::format("<section class=\"part\"><header><h3>{}</h3></header>\n{}</section>\n",
+                            markup_of(say("answers.shared", names_of(indices))), body);
+    }
+    return markup + files_html({});
   }
 
  private:
-  static std::string captioned(const WrittenFile& file, const std::string& markup) {
-    return fmt::format("<div class=\"answer\"><p class=\"file\">{}</p>\n{}</div>\n",
-                       file_label(file), markup);
+  [[nodiscard]] std::string names_of(const PartIndices& indices) const {
+    std::vector<std::string> names;
+    for (const std::size_t index : indices) names.push_back(parts_[index].file);
+    return fmt::format("{}", fmt::join(names, ", "));
   }
 
-  [[nodiscard]] bool has_file_for(const AskedPart& part) const {
-    const auto is_named_so = [&](const WrittenFile& file) {
-      const FileName name(file.name);
-      return !std::ranges::search(name.words, FileName(part.file).words).empty() ||
-             name.whole == FileName(part.file).whole;
+  // Files that were uploaded one by one have lost their folders, so a text finds a picture by its
+  // file name. Only if two pictures share that name does the folder count too.
+  [[nodiscard]] std::string short_name(const WrittenFile& file) const {
+    const std::string name = FileName(file.name).whole;
+    const auto is_namesake = [&](const WrittenFile& other) {
+      return other.name != file.name && ("/" + other.name).ends_with("/" + name);
     };
-    return repeated_.contains(&part) || std::ranges::any_of(files_, is_named_so);
+    const std::size_t folder_size = file.name.size() - name.size();
+    if (folder_size < 2 || std::ranges::none_of(card_.files, is_namesake)) return name;
+    return file.name.substr(file.name.rfind('/', folder_size - 2) + 1);
   }
 
-  std::string image_of(const WrittenFile& file) {
-    shown_.insert(&file);
-    return link_to_copy(file, fmt::format(R"(<img src="{}" alt="{}" loading="lazy">)",
-                                          address_of_copy(file), markup_of(file.name)));
+  [[nodiscard]] std::string figure_of(const WrittenFile& file) const {
+    const PartIndices& indices = parts_of_.at(&file);
+    const std::string image = fmt::format(R"(<img src="{}" alt="{}" loading="lazy">)",
+                                          address_of_copy(file), markup_of(file.name));
+    const std::string caption = indices.empty() || parts_.size() == 1
+                                    ? file.name
+                                    : say("answers.picture-for", file.name, names_of(indices));
+    return fmt::format(R"(<figure data-name="{}">{}<figcaption>{}</figcaption></figure>)",
+                       markup_of(short_name(file)), link_to_copy(file, image), markup_of(caption));
   }
 
-  // Finds the picture by its path, or failing that by its file name alone: files that were uploaded
-  // one by one have lost their folders.
-  std::string figure_of(std::string address, const std::string& description) {
-    while (has(address, "%20")) address.replace(address.find("%20"), 3, " ");
-    const std::string path = "/" + address.substr(address.starts_with("./") ? 2 : 0);
-    const std::string name = in_lower_case(path.substr(path.find_last_of("/\\") + 1));
-    const WrittenFile* found = nullptr;
-    for (const WrittenFile& file : files_) {
-      if (file.kind != "picture") continue;
-      const std::string place = "/" + file.name;
-      if (place.ends_with(path) || (found == nullptr && in_lower_case(place).ends_with("/" + name)))
-        found = &file;
+  void add_picture(const WrittenFile& file) {
+    AnswerPicture picture{short_name(file), figure_of(file)};
+    if (std::ranges::count(pictures_, picture.figure, &AnswerPicture::figure) == 0)
+      pictures_.push_back(std::move(picture));
+  }
+
+  // A picture that is named after one part appears in that part, even if another part's text has it.
+  [[nodiscard]] bool is_shown_in_text(const WrittenFile& picture) const {
+    const auto found = named_in_.find(short_name(picture));
+    const PartIndices& indices = parts_of_.at(&picture);
+    return found != named_in_.end() && (indices.size() != 1 || found->second.contains(indices));
+  }
+
+  [[nodiscard]] std::string text_html(const WrittenFile& file) const {
+    if (is_same_code(file.text, "")) return answer_remark(say("answers.empty"));
+    if (file.kind == "html") {
+      std::string figures;
+      for (const AnswerPicture& picture : pictures_named(file.text, pictures_))
+        figures += picture.figure;
+      return fmt::format("<div class=\"html\"><div class=\"typed\">{}</div>{}</div>\n",
+                         markup_of(file.text), figures);
     }
-    if (found == nullptr)
-      return R"(<span class="warn">)" +
-             markup_of(say("class.answer-no-picture", description, address)) + "</span>";
-    return image_of(*found) + R"(<span class="caption">)" + markup_of(description) + "</span>";
+    std::string asked;
+    for (const std::size_t index : parts_of_.at(&file)) asked += parts_[index].question + "\n";
+    std::string markup = text_as_typed(file.text, pictures_, asked);
+    if (is_same_code(file.text, asked)) return answer_remark(say("answers.unchanged")) + markup;
+    const std::size_t missing = lines_missing(file.text, asked);
+    if (missing > 0) markup += answer_remark(say("answers.lines-missing", missing));
+    return markup;
   }
 
-  std::string markdown_of(const std::string& text) {
-    const std::map<std::string, std::string> addresses = labelled_addresses(text);
-    const PictureMarkup picture = [&](const std::string& address, const std::string& words) {
-      return figure_of(addresses.contains(address) ? addresses.at(address) : address, words);
-    };
-    const Blocks blocks = markdown_blocks(text);
-    Blocks asked;
-    const AskedPart* repeated = nullptr;
-    for (const AskedPart& part : parts_) {
-      if (shared_blocks(markdown_blocks(part.text), blocks) <= shared_blocks(asked, blocks))
-        continue;
-      asked = markdown_blocks(part.text);
-      repeated = &part;
-    }
-    repeated_.insert(repeated);
+  [[nodiscard]] std::string file_html(const WrittenFile& file) const {
+    if (file.kind == "picture") return is_shown_in_text(file) ? "" : figure_of(file) + "\n";
+    if (file.kind == "document")
+      return fmt::format(
+          "<p>{} {}</p>\n",
+          markup_of(say(file.copy.empty() ? "answers.in-upload" : "answers.open-file")),
+          file_label(file));
+    return "<p class=\"file\">" + file_label(file) + "</p>\n" + text_html(file);
+  }
+
+  // The files that count for exactly these parts.
+  [[nodiscard]] std::string files_html(const PartIndices& indices) const {
+    if (!groups_.contains(indices)) return "";
     std::string markup;
-    // Dim the blocks that repeat a question. The questions are searched for in their original
-    // order, so a question that the learner has moved below a later one is not dimmed.
-    auto next = asked.begin();
-    for (const MarkdownBlock& block : blocks) {
-      const auto same = std::find_if(next, asked.end(),
-                                     [&](const auto& one) { return is_same_block(one, block); });
-      const std::string html = html_of_blocks({block}, picture);
-      markup += same == asked.end() ? html : "<div class=\"asked\">" + html + "</div>";
-      if (same != asked.end()) next = same + 1;
+    std::string listed;
+    for (const WrittenFile* file : groups_.at(indices)) {
+      if (file->kind == "unused")
+        listed += "<li>" + file_label(*file) + "</li>";
+      else
+        markup += file_html(*file);
     }
-    const std::size_t gone = asked.size() - shared_blocks(asked, blocks);
-    return gone == 0 ? markup : markup + answer_remark(say("class.answer-gone", gone));
+    if (listed.empty()) return markup;
+    return markup +
+           fmt::format("<div class=\"listed\">{} <ul>{}</ul></div>\n",
+                       markup_of(say(indices.empty() ? "answers.unused" : "answers.not-shown")),
+                       listed);
   }
 
-  std::string text_of(const WrittenFile& file) {
-    if (is_same_code(file.text, "")) return answer_remark(say("class.answer-empty"));
-    const auto is_it = [&](const AskedPart& part) { return is_same_code(file.text, part.text); };
-    const std::string remark =
-        std::ranges::any_of(parts_, is_it) ? answer_remark(say("class.answer-unchanged")) : "";
-    if (file.kind == "markdown") return remark + markdown_of(file.text);
-    const std::string text = file.text.substr(0, file.text.find_last_not_of('\n') + 1);
-    return remark + "<p>" + markup_of(text) + "</p>\n";
+  // Says so if the part has no text, picture or document of its own.
+  [[nodiscard]] std::string absence_remark(std::size_t index) const {
+    bool has_shared = false;
+    for (const auto& [file, indices] : parts_of_) {
+      if (file->kind == "unused" || std::ranges::count(indices, index) == 0) continue;
+      if (indices.size() == 1) return "";
+      has_shared = true;
+    }
+    return answer_remark(has_shared ? say("answers.only-shared", parts_[index].file)
+                                    : say("answers.none"));
   }
 
-  const std::vector<WrittenFile>& files_;
-  const std::vector<AskedPart>& parts_;
-  std::set<const AskedPart*> repeated_;  // the parts whose questions appear in an answer
-  std::set<const WrittenFile*> shown_;   // the pictures that are already on the page
+  [[nodiscard]] std::string points_badge(std::size_t index) const {
+    if (card_.has_score) return "";
+    const std::string& points = card_.points[index];
+    return fmt::format(R"(<span class="badge {}">{}</span>)", points.empty() ? "warn" : "good",
+                       markup_of(say(points.empty() ? "answers.no-points" : "answers.points",
+                                     points, parts_[index].points)));
+  }
+
+  [[nodiscard]] std::string part_section(std::size_t index) const {
+    const AnswerPart& part = parts_[index];
+    return fmt::format(
+        "<section class=\"part\"><header class=\"row\"><h3>{}</h3><span>{}</span>{}</header>\n"
+        "{}{}</section>\n",
+        markup_of(say("answers.part", part.file)), markup_of(say("answers.column", part.column)),
+        points_badge(index), absence_remark(index), files_html({index}));
+  }
+
+  const AnswerCard& card_;
+  const std::vector<AnswerPart>& parts_;
+  std::map<const WrittenFile*, PartIndices> parts_of_;
+  std::map<PartIndices, std::vector<const WrittenFile*>> groups_;  // the inverse of parts_of_
+  std::vector<AnswerPicture> pictures_;
+  // For the name of a picture, the parts of each text that names it.
+  std::map<std::string, std::set<PartIndices>> named_in_;
 };
 
 }  // namespace
 
-std::string answer_html(const std::vector<WrittenFile>& files,
-                        const std::vector<AskedPart>& parts) {
-  return AnswerWriter(files, parts).html();
+std::string answer_html(const AnswerCard& card, const std::vector<AnswerPart>& parts) {
+  assert(card.points.size() == parts.size());
+  return AnswerWriter(card, parts).html();
 }
 
 }  // namespace grader

@@ -1,25 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Renders the files of one learner's written answer as HTML, for answers.html.
+// The body of a card on answers.html: an upload's written files, sorted into the parts.
 //
-// Interface: answer_html(files, questions) shows texts and pictures, links to other documents, and
-// lists the unused files. A text is shown in full. The parts that repeat the questions are dimmed.
-// Invariant: no HTML that a learner wrote is passed through, and no URL in an answer is loaded.
+// Interface: answer_html(card, parts) has a section for each part, then the files that count for
+// several parts, and then a list of the files that count for none. The questions in `parts` must
+// be printable and without embedded pictures, as the text of a WrittenFile is.
+// Invariant: all that a learner wrote is escaped. That includes the source of an HTML file, which
+// report/pages/answers.js replaces in the browser.
 // Thread rule: pure.
 #pragma once
 
-#include <grader/engine/submission/written_file.hpp>
-
-#include <vector>
+#include <grader/engine/class/answers_page.hpp>
 
 namespace grader {
 
-struct AskedPart {
-  std::string file;
-  std::string text;
-};
-
-std::string answer_html(const std::vector<WrittenFile>& files, const std::vector<AskedPart>& parts);
+std::string answer_html(const AnswerCard& card, const std::vector<AnswerPart>& parts);
 
 }  // namespace grader

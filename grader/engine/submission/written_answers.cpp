@@ -150,8 +150,7 @@ std::tuple<std::size_t, bool, bool> closeness_of_name(const std::string& file,
   const FileName name(file);
   const FileName original(part);
   if (!name.is_named_after(original)) return {0, false, false};
-  return {original.stem().size(), name.ending == original.ending,
-          ("/" + file).ends_with("/" + part)};
+  return {original.stem().size(), name.ending == original.ending, name.whole == original.whole};
 }
 
 }  // namespace

@@ -6,7 +6,6 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/submission/embedded_pictures.hpp>
 #include <grader/engine/submission/file_name.hpp>
-#include <grader/engine/submission/html_text.hpp>
 #include <grader/engine/submission/source_text.hpp>
 #include <grader/engine/submission/written_file.hpp>
 #include <grader/report/printable.hpp>
@@ -45,8 +44,8 @@ std::vector<WrittenFile> read_as_text(bool is_small, WrittenFile& file) {
   std::string text = source;
   std::vector<WrittenFile> pictures = take_pictures(text);
   if (!is_small && text.size() > file_bytes_max) return {};
-  file.kind = has_ending_among(file.name, " md markdown ") ? "markdown" : "text";
-  file.text = has_ending_among(file.name, " html htm ") ? text_of_html(text) : text;
+  file.kind = has_ending_among(file.name, " html htm ") ? "html" : "text";
+  file.text = std::move(text);
   const bool is_utf8 = is_valid_utf8(saved);
   if (is_small) file.checksum = checksum_of_bytes(is_utf8 ? source : saved);
   file.bytes = is_utf8 ? std::string(utf8_mark) + source : saved;

@@ -26,9 +26,9 @@ inline constexpr std::size_t copy_name_digits = 32;
 
 struct WrittenFile {
   std::string name;      // the file's name in the submission
-  std::string kind;      // "markdown", "text", "picture", "document" or "unused"
+  std::string kind;      // "text", "html", "picture", "document" or "unused"
   std::string checksum;  // of its content; empty if it cannot be a part of the answer
-  std::string text;      // printable text, for "markdown" and "text" only
+  std::string text;      // the printable source, for "text" and "html" only
   std::string copy;      // the stored copy's file name, derived from the checksum; empty if none
   std::string bytes;     // the content; cleared once the copy is written
 };
