@@ -107,7 +107,7 @@ class AnswerWriter {
       pictures_.push_back(std::move(picture));
   }
 
-  // A picture that is named after one part appears in that part, even if another part's text has it.
+  // A picture that is named after one part appears in that part, whichever text names it.
   [[nodiscard]] bool is_shown_in_text(const WrittenFile& picture) const {
     const auto found = named_in_.find(short_name(picture));
     const PartIndices& indices = parts_of_.at(&picture);

@@ -31,8 +31,8 @@ void take_answers(const Course& course, const std::set<const Assignment*>& assig
 
 // A file belongs to `part` unless its checksum is empty, or it is named after another of `parts`
 // and not after `part`. If several names fit, the closest counts: "why-not.pdf" is named after
-// why-not.md, and not after why.md. An embedded picture has no checksum: it counts through its
-// text, whose checksum covers it.
+// the part "why-not", and not after "why". An embedded picture has no checksum: it counts through
+// its text, whose checksum covers it.
 // REQUIRES: `part` is one of `parts`, which are the teacher's file names.
 bool is_answer_to(const WrittenFile& file, const std::string& part,
                   const std::vector<std::string>& parts);

@@ -104,9 +104,10 @@ function pathOf(address) {
 function pictureFor(image, host) {
   const formula = described(image, "data-equation-content");
   if (formula) return mark("formula", formula);
-  const path = pathOf(image.getAttribute("src") ?? "");
-  const figure = [...host.querySelectorAll("figure")].find((one) => path.endsWith(`/${one.dataset.name?.toLowerCase()}`));
-  if (!figure) return mark("picture", described(image, "alt", "title", "src"));
+  const path = pathOf(described(image, "src"));
+  const figure = [...host.querySelectorAll("figure")]
+    .find((one) => path.endsWith(`/${one.dataset.name?.toLowerCase()}`));
+  if (!figure) return mark("picture", described(image, "alt", "title", "src").replace(/;base64,\S*$/, ""));
   const copy = figure.slot ? host.appendChild(/** @type {HTMLElement} */ (figure.cloneNode(true))) : figure;
   const slot = document.createElement("slot");
   slot.name = copy.slot = String([...host.children].indexOf(copy));
@@ -137,7 +138,8 @@ function openingOf(source, host) {
   if (name === "img") return pictureFor(source, host);
   if (source instanceof HTMLInputElement)
     return ["checkbox", "radio"].includes(source.type) ? (source.checked ? "[x]" : "[ ]") : `[${source.defaultValue}]`;
-  if (OBJECTS.has(name)) return mark("left-out", `${name} ${described(source, "alttext", "title", "src", "data")}`.trim());
+  if (OBJECTS.has(name))
+    return mark("left-out", `${name} ${described(source, "alttext", "title", "src", "data")}`.trim());
   // The <T> of Box<T> is text, but Word's <o:p> is not.
   if (!(source instanceof HTMLUnknownElement) || /^\w+:\w+$/.test(name)) return "";
   const attributes = [...source.attributes].map(({ name: key, value }) => (value ? ` ${key}=${value}` : ` ${key}`));
@@ -151,7 +153,8 @@ function copyChildren(source, target, answer) {
     if (node instanceof Comment) {
       // Word writes [if ...], and browsers put StartFragment and EndFragment around pasted text.
       if (node.data === END) answer.isWhole = true;
-      else if (!/^\s*$|^\[(if |endif)|^\?xml|Fragment\s*$/.test(node.data)) target.append(mark("comment", node.data.trim()));
+      else if (!/^\s*$|^\[(if |endif)|^\?xml|Fragment\s*$/.test(node.data))
+        target.append(mark("comment", node.data.trim()));
     }
     if (!(node instanceof Element) || ["style", "colgroup"].includes(node.localName)) continue;
     const shell = target.appendChild(shellOf(node));

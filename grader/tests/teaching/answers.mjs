@@ -42,7 +42,8 @@ const isTargetInView = await page.$eval(":target h2", (heading) => {
   const { top } = heading.getBoundingClientRect();
   return top >= 0 && top < innerHeight;
 });
-await page.pdf({ path: process.argv[4], format: "a4", margin: { left: "1cm", right: "1cm", top: "1cm", bottom: "1cm" } });
+const margin = { left: "1cm", right: "1cm", top: "1cm", bottom: "1cm" };
+await page.pdf({ path: process.argv[4], format: "a4", margin });
 await page.emulateMediaType("print");
 await page.setViewport({ width: 718, height: 900 });  // A4 without its margins
 troubles.push(...await page.evaluate(tooWide));
