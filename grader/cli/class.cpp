@@ -9,8 +9,7 @@
 #include <grader/cli/progress.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
-#include <grader/engine/class/class_summary.hpp>
-#include <grader/engine/class/reference_check.hpp>
+#include <grader/engine/class/class_folder.hpp>
 #include <grader/engine/class/time_left.hpp>
 #include <grader/engine/class/whole_export.hpp>
 #include <grader/engine/judge/judge_submission.hpp>
@@ -50,55 +49,54 @@ void tell_platforms(const std::vector<HandedIn>& submissions) {
     fmt::print("{}\n", say("class.export", say("class.platform-" + platform), count));
 }
 
-void tell_judged(const JudgedHandedIn& one, std::size_t done, std::size_t all,
-                 const std::string& estimate) {
-  clear_progress();
-  const ClassRow row = row_of(one);
-  fmt::print("{}\n", row.needs_review()
-                         ? say("class.judged-review", done, all, row.label(), review_words(row))
-                         : say("class.judged", done, all, row.label(), row.score, row.max));
-  if (!estimate.empty()) fmt::print("{}\n", estimate);
-  std::fflush(stdout);
+// Prints a line for each upload that was judged, and now and then how long the rest will take.
+ClassProgress judging_lines() {
+  return [start = std::chrono::steady_clock::now(), judged = std::size_t{0}](
+             const Learner& learner, const Assessment& found, std::size_t done,
+             std::size_t all) mutable {
+    clear_progress();
+    const std::string review = found.tested ? found.review : "grader-error";
+    fmt::print("{}\n", review.empty() ? say("class.judged", done, all, learner.label(), found.tested->text())
+                                      : say("class.judged-review", done, all, learner.label(), say("class.review-" + review)));
+    const auto spent = std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - start);
+    const std::string estimate = time_left(spent, ++judged, all - done);
+    if (!estimate.empty()) fmt::print("{}\n", estimate);
+    std::fflush(stdout);
+  };
 }
 
-int exit_code_of(const std::vector<JudgedHandedIn>& judged, const ClassOutcome& outcome) {
-  for (const JudgedHandedIn& one : judged)
-    if (one.judgement.run.exit == exit_fault) return exit_fault;
-  for (const ScoreChange& change : outcome.changes)
-    if (change.is_held) return exit_failed;
-  return outcome.unmerged.conflicts.empty() ? exit_ok : exit_failed;
-}
-
-void judge_and_publish(Context& context, const Request& request, ClassFolder& results,
-                       const std::filesystem::path& out) {
+void grade_and_tell(Context& context, const ClassOptions& options, const Lab& lab,
+                    std::vector<HandedIn> submissions, const std::filesystem::path& out) {
   const Course& course = context.course();
   const Progress progress = progress_line(context);
   const auto judge_one = [&](const Request& part, const Submission& submission) {
     return judge_submission(course, part, submission, progress);
   };
-  ReferenceCheck reference(course, request, results.records(), judge_one);
-  const auto start = std::chrono::steady_clock::now();
-  std::size_t judged_now = 0;
-  const auto on_judged = [&](const JudgedHandedIn& one, std::size_t done, std::size_t all) {
-    reference.confirm(one.judgement.run);
-    if (one.is_kept) return;
-    const auto spent =
-        std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - start);
-    tell_judged(one, done, all, time_left(spent, ++judged_now, all - done));
-  };
+  const ClassPlan plan{course, options.request, course.syllabus.named(options.term.what),
+                       options.term.encoding, judge_one};
   try {
-    const auto judged = judge_class(course, request, results.submissions(), results.records(),
-                                    judge_one, on_judged, results.plan());
+    const ClassOutcome outcome = grade_class(out, plan, lab, options.term, std::move(submissions), judging_lines());
     clear_progress();
-    const ClassOutcome outcome = results.publish_results(judged);
-    fmt::print("{}", class_summary(outcome, out));
-    context.exit_code = exit_code_of(judged, outcome);
-    if (context.exit_code == exit_fault) fmt::print("{}\n", say("class.fault"));
+    fmt::print("{}", outcome.summary);
+    if (outcome.state == ClassState::needs_approval) context.exit_code = exit_failed;
+    if (outcome.state == ClassState::grader_failed) context.exit_code = exit_fault;
   } catch (const FaultyTest& fault) {
     clear_progress();
     fmt::print(stderr, "{}\n", fault.what());
     context.exit_code = exit_fault;
+  } catch (const UsageError& error) {
+    if (!std::filesystem::exists(out / "results.csv")) throw;
+    throw UsageError(std::string(error.what()) + "\n" + say("class.not-updated", out.string()));
   }
+}
+
+std::vector<HandedIn> read_download(const ClassOptions& options, const std::filesystem::path& folder,
+                                    const std::filesystem::path& out, bool is_canvas) {
+  EntryNames names = is_canvas ? EntryNames::canvas : EntryNames::unknown;
+  if (options.is_plain) names = EntryNames::plain;
+  std::vector<HandedIn> submissions = handed_in(folder, out, names);
+  decode_names(submissions, options.term.encoding, options.folder);
+  return submissions;
 }
 
 // Null if the words name labs or tasks.
@@ -118,13 +116,12 @@ void judge_folder(Context& context, ClassOptions& options) {
   }
   const std::vector<std::string> words = listed_words(term.what);
   if (words.empty()) throw UsageError(say("class.no-lab"));
-  if (term.publishes_all && !term.publish_only.empty()) throw UsageError(say("class.publish-both"));
-  const bool settles = !term.written_points.empty() || !term.held.empty();
-  if (settles && !term.publishes_all && term.publish_only.empty())
-    throw UsageError(say("class.settle-alone", term.held.empty() ? "--written-points" : "--held"));
-  if (!term.held.empty() && !term.merge.empty()) throw UsageError(say("class.held-with-merge"));
   const Assignment* const assignment = assignment_among(course, words);
-  if (assignment != nullptr) term.what = assignment->name;
+  if (assignment != nullptr) {
+    term.what = assignment->name;
+    term.title = assignment->title;
+    term.has_written_parts = !assignment->written.empty();
+  }
   context.choose_points(words, true);
   if (assignment == nullptr || !assignment->tasks.empty()) {
     options.request.tests = select(course, words, options.public_only);
@@ -142,18 +139,19 @@ void judge_folder(Context& context, ClassOptions& options) {
   std::optional<UnpackedExport> unpacked;
   if (std::filesystem::is_regular_file(source))
     unpacked.emplace(options.folder, course.root / "build/exports" / key_of_entry(own.string()));
-  auto submissions = handed_in(unpacked ? unpacked->folder() : source, own, options.is_plain);
-  decode_names(submissions, term.encoding, options.folder);
+  const auto folder = unpacked ? unpacked->folder() : source;
+  auto submissions = read_download(options, folder, own, term.platform == "canvas");
   const auto out =
       options.out.empty() ? results_of_assignment(source, term.what, lab, submissions) : own;
-  if (term.platform != "canvas" && read_ledger(out, lab).platform != "canvas")
+  if (term.platform.empty() && read_settings(out, lab).platform == "canvas")
+    submissions = read_download(options, folder, own, true);
+  else if (term.platform != "canvas")
     require_separate_learners(lab, submissions);
   tell_platforms(submissions);
   if (out.string().starts_with(course.root.string() + "/"))
     fmt::print("{}\n", say("class.inside-clone"));
   if (out != own) fmt::print("{}\n", say("class.same-assignment", out.string()));
-  ClassFolder results(out, course, lab, term, std::move(submissions));
-  judge_and_publish(context, options.request, results, out);
+  grade_and_tell(context, options, lab, std::move(submissions), out);
 }
 
 }  // namespace
@@ -166,16 +164,7 @@ void add_class(Arguments& arguments, Context& context) {
       .option("--lab", options->term.what, say("class.lab"))
       .option("--assignment", options->assignment, say("teacher.assignment"))
       .path("--out,-o", options->out, say("class.out"))
-      .flag("--publish", options->term.publishes_all, say("class.publish"))
-      .option("--publish-only", options->term.publish_only, say("class.publish-only"))
-      .choice(
-          "--held", {"confirm", "drop"},
-          [options](const std::string& word) { options->term.held = word; }, say("class.held"))
-      .choice(
-          "--written-points", {"scale", "keep"},
-          [options](const std::string& word) { options->term.written_points = word; },
-          say("class.written-points"))
-      .path("--merge", options->term.merge, say("class.merge"))
+      .option("--sheet", options->term.sheet, say("class.sheet"))
       .option("--again", options->term.again, say("class.again"))
       .option("--drop", options->term.drop, say("class.drop"))
       .option("--encoding", options->term.encoding, say("class.encoding"))
@@ -187,7 +176,6 @@ void add_class(Arguments& arguments, Context& context) {
       .path("--worksheet", options->term.worksheet, say("class.worksheet"))
       .path("--roster", options->term.roster, say("class.roster"))
       .option("--due", options->term.due, say("class.due"))
-      .option("--reviewed", options->term.reviewed, say("class.reviewed"))
       .flag("--public-only", options->public_only, say("run.public-only"))
       .option("--jobs,-j", options->request.jobs, say("run.jobs"));
   add_sanitize_choice(verb, options->request.sanitize);

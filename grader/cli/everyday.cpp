@@ -12,7 +12,6 @@
 #include <grader/cli/debugger.hpp>
 #include <grader/cli/start.hpp>
 #include <grader/course/catalogue.hpp>
-#include <grader/engine/class/hints_taken.hpp>
 #include <grader/engine/judge/judge_submission.hpp>
 #include <grader/engine/teacher/teacher.hpp>
 #include <grader/engine/tools/doctor.hpp>
@@ -96,6 +95,5 @@ void hand_over(Arguments& arguments, const char* verb, const char* about, const 
 [[gnu::weak]] std::map<std::string, std::string> hidden_failures(const Course&, const RunResult&) {
   start_larger_program(for_staff);
 }
-[[gnu::weak]] void tell_hints(const std::filesystem::path&) { start_larger_program(for_staff); }
 
 }  // namespace grader

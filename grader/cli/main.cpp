@@ -10,7 +10,6 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/selection.hpp>
 #include <grader/course/text.hpp>
-#include <grader/engine/class/hints_taken.hpp>
 #include <grader/engine/os/foreground.hpp>
 
 #include <fmt/format.h>
@@ -97,10 +96,6 @@ void refuse_unknown_verb(const Arguments& arguments, Context& context,
 }
 
 int run(int count, char** words) {
-  if (count == 3 && words[1] == std::string_view(hints_command)) {
-    tell_hints(words[2]);
-    return exit_ok;
-  }
   std::vector<std::string> typed(words + 1, words + count);
   typed.emplace_back();  // the word that would come next
   Context context = prepare_context(typed);

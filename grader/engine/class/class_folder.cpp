@@ -2,18 +2,21 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
-#include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
-#include <grader/engine/class/class_folder.hpp>
-#include <grader/engine/class/other_tests.hpp>
+#include <grader/engine/class/class_grading.hpp>
+#include <grader/engine/class/class_summary.hpp>
+#include <grader/engine/class/conversion.hpp>
+#include <grader/engine/class/feedback.hpp>
+#include <grader/engine/class/private_files.hpp>
 #include <grader/engine/class/roster.hpp>
+#include <grader/engine/class/sheet_files.hpp>
 #include <grader/engine/class/worksheet.hpp>
-#include <grader/report/printable.hpp>
 
-#include <fmt/format.h>
+#include <fmt/chrono.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <ctime>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -27,226 +30,232 @@ fs::path lock_of_results(const fs::path& records) {
   return records / "results.lock";
 }
 
-// An older grader, or --plain, has published a student's row under the name of an entry.
-void follow_entries(ClassRows& published, const std::vector<HandedIn>& submissions) {
-  for (const HandedIn& one : submissions)
-    for (const Upload& upload : one.uploads) {
-      const auto old = published.find(key_of_entry(upload.path.filename().string()));
-      if (old == published.end() || published.contains(one.key())) continue;
-      published[one.key()] = old->second;
-      published.erase(old);
-    }
-}
-
-// The last second that is on time, in the form of HandedIn::time.
-std::string deadline_in(const std::string& due) {
-  static const Pattern form(R"((\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])))"
-                            R"((?:[ T]((?:[01]\d|2[0-3]):[0-5]\d))?)");
-  const auto found = form.match(due);
-  if (!found) throw UsageError(say("class.bad-due", due));
-  return (*found)[1] + " " + ((*found)[2].empty() ? "23:59" : (*found)[2]) + ":59";
-}
-
-// The tests that an older grader has last dropped. Before 0.5.0, only the reports told them.
-std::set<std::string> dropped_by_older(const Ledger& ledger) {
-  const std::string start = "\n" + say("class.dropped", "");
-  std::set<std::string> dropped;
-  for (const CsvRow& cells : ledger.decisions)
-    if (cells.at(0).empty()) dropped.insert(cells.at(2));
-  if (!ledger.decisions.empty()) return dropped;
-  for (const auto& [key, row] : ledger.rows) {
-    const std::size_t at = row.findings.rfind(start);
-    if (at == std::string::npos) continue;
-    const std::string list = row.findings.substr(at + start.size());
-    for (const std::string& test : listed_words(list.substr(0, list.find('\n'))))
-      dropped.insert(test);
+ClassState state_of(const ClassResults& results, bool needs_approval) {
+  for (const ClassRow& row : results.rows) {
+    const Waiting waiting = row.grade.waiting;
+    if (waiting == Waiting::grader_failed) return ClassState::grader_failed;
+    needs_approval |=
+        row.is_in_download && (waiting == Waiting::conflict || waiting == Waiting::which_upload ||
+                               waiting == Waiting::late || waiting == Waiting::earlier_entry);
   }
-  return dropped;
+  return needs_approval ? ClassState::needs_approval : ClassState::sound;
 }
+
+class ClassRun {
+ public:
+  ClassRun(const fs::path& folder, const ClassPlan& plan, const Lab& lab,
+           const TermOptions& options, const ClassProgress& tell)
+      : folder_(folder),
+        plan_(plan),
+        lab_(lab),
+        options_(options),
+        lock_(lock_of_results(records())),
+        settings_(read_settings(folder, lab)),
+        store_(records()),
+        grading_(plan, lab, store_, download_, records(), tell) {}
+
+  ClassOutcome run(std::vector<HandedIn> submissions) {
+    const CsvTable earlier_worksheet = settings_.worksheet;
+    remember_options(options_, settings_);
+    is_new_worksheet_ = settings_.worksheet != earlier_worksheet;
+    unlisted_ = mark_download(options_, settings_, submissions);
+    store_download(std::move(submissions));
+    grading_.forget(keys_for(grading_.learners(), options_.again));
+    if (settings_.is_of_older_release) convert();
+    SheetFiles files;
+    ClassResults results = graded(files);
+    const ImportPlan plan = import_plan(options_, settings_);
+    const std::vector<std::string> absent = check_platform(plan, results.term);
+    create_sheets(files, results);
+    back_up_sheets(folder_, files);
+    results.log = read_log(folder_ / log_file);
+    const std::size_t lines_told = std::min(settings_.lines_told, results.log.lines().size());
+    ClassOutputs outputs;
+    if (!plan.platform.empty()) outputs.grades = grade_import(plan, results);
+    log_changes(results, outputs.grades);
+    write_outputs(results, absent, outputs);
+    note_uploads(results);
+    const RunReport report{results, outputs,    settings_.platform,
+                           notes_,  lines_told, settings_.lines_at_worksheet};
+    return {class_summary(report, folder_),
+            state_of(results, !unlisted_.empty() || !outputs.grades.graded_there.empty())};
+  }
+
+ private:
+  [[nodiscard]] fs::path records() const { return folder_ / "records"; }
+
+  void store_download(std::vector<HandedIn> submissions) {
+    std::vector<StoredUpload> fresh;
+    for (HandedIn& one : submissions) {
+      StoredUpload upload = store_.identify(plan_.course, settings_.assignment, one);
+      download_[upload.stamp] = std::move(one);
+      if (!store_.all().contains(upload.stamp)) fresh.push_back(std::move(upload));
+    }
+    // An earlier worksheet can't tell whether a new upload is late.
+    if (!fresh.empty() && !settings_.worksheet.empty() && options_.worksheet.empty() &&
+        !settings_.is_of_older_release)
+      throw UsageError(say("class.worksheet-earlier", fresh.front().learner.label()));
+    for (const StoredUpload& upload : fresh)
+      store_.add(upload, plan_.course, download_.at(upload.stamp));
+  }
+
+  void convert() {
+    const auto judge_download = [&](const std::set<std::string>& dropped) -> ClassJudge& {
+      return grading_.judge_download(dropped);
+    };
+    const std::vector<std::string> sentences =
+        convert_older_folder({folder_, plan_, lab_, settings_, store_, download_, judge_download});
+    settings_.is_of_older_release = false;
+    write_settings(folder_, lab_, settings_);
+    // The rest of the run may stop, and no later run would say this.
+    for (const std::string& sentence : sentences) fmt::print("{}\n", sentence);
+  }
+
+  // A teacher may save a sheet while the tests run, which can take hours.
+  ClassResults graded(SheetFiles& files) {
+    const std::vector<std::string> dropped = listed_words(options_.drop);
+    for (files = read_sheets(folder_, options_.encoding);;) {
+      ClassResults results = grading_.results(files.sheets, {dropped.begin(), dropped.end()});
+      SheetFiles now = read_sheets(folder_, options_.encoding);
+      if (now.sheets == files.sheets) return results;
+      files = std::move(now);
+    }
+  }
+
+  // Returns the learners who have handed in nothing.
+  std::vector<std::string> check_platform(const ImportPlan& plan, const Term& term) {
+    const Attendance found = attendance(plan.roster, term.learners);
+    if (!plan.roster.empty() && found.present == 0) {
+      const std::string sentence =
+          say("class.roster-nobody", term.learners.begin()->second.label());
+      if (!options_.roster.empty()) throw UsageError(sentence);
+      notes_.push_back(sentence);
+    } else if (!found.strangers.empty()) {
+      notes_.push_back(say("class.roster-strangers", fmt::join(found.strangers, "; ")));
+    }
+    if (plan.worksheet.empty()) return found.absent;
+    const Worksheet sheet(plan.worksheet, import_heading(plan), term.learners);
+    sheet.compare_maxima(term.scale.max(), notes_);
+    std::vector<std::string> absent = sheet.absent();
+    std::erase_if(absent, [&](const auto& one) { return std::ranges::count(unlisted_, one) > 0; });
+    return absent;
+  }
+
+  void create_sheets(SheetFiles& files, ClassResults& results) {
+    const auto create = [&](const std::optional<Sheet>& sheet) {
+      if (!sheet) return;
+      create_sheet(folder_, *sheet);
+      files.sheets.push_back(*sheet);
+      files.bytes[sheet->name] = csv_of(sheet->table);
+      notes_.push_back(
+          say("class.sheet-new", (folder_ / sheet->name).string(), sheet->table.size() - 1));
+      results.entries = read_entries(results.term, files.sheets);
+    };
+    create(numbered_sheet(results.term, results.entries, taken_sheet_names(folder_)));
+    for (const std::string& grader : listed_words(in_lower_case(options_.sheet)))
+      create(graders_sheet(grader, results.term, results.entries, taken_sheet_names(folder_)));
+    std::set<std::string> tests;
+    for (const std::string& test : listed_words(options_.drop))
+      if (!results.rulings.dropped.contains(test)) tests.insert(test);
+    create(drop_sheet(tests, taken_sheet_names(folder_)));
+    results.rulings = test_rulings(files.sheets, lab_);
+    std::ranges::sort(files.sheets, {}, &Sheet::name);  // as the next run reads them
+    results.entries = read_entries(results.term, files.sheets);
+    std::ranges::copy(stray_sheets(folder_), std::back_inserter(results.entries.unread));
+  }
+
+  // The log is written before the outputs, so that no output ever shows a grade that it lacks.
+  void log_changes(ClassResults& results, const GradeImport& grades) {
+    ClassLog& log = results.log;
+    const Scale& scale = results.term.scale;
+    log.note_cells(results.entries.cells);
+    for (const ClassRow& row : results.rows)
+      log.note({Logged::grade, row.key, row.points(), grade_words(row, scale)});
+    for (const GradedRows* rows : {&grades.rows, &grades.partly}) {
+      for (const ClassRow* row : *rows) {
+        log.note({Logged::exported, row->key, row->points()});
+        if (settings_.platform == "moodle")
+          log.note({Logged::comment, row->key, worksheet_comment(*row, scale.max())});
+      }
+    }
+    log.date_new_lines(fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::localtime(std::time(nullptr))));
+    write_log(folder_ / log_file, log);
+    if (is_new_worksheet_ || settings_.lines_at_worksheet > log.lines().size())
+      settings_.lines_at_worksheet = log.lines().size();
+  }
+
+  void write_outputs(const ClassResults& results, const std::vector<std::string>& absent,
+                     ClassOutputs& outputs) {
+    outputs.lists = {steps_to_take(results, outputs.grades), things_to_know(results, absent)};
+    if (!unlisted_.empty()) {
+      StepList& list = outputs.lists.to_take.emplace_back();
+      list.heading = say("class.do-unlisted", unlisted_.size());
+      for (const std::string& label : unlisted_) list.steps.push_back({label});
+    }
+    OutputFiles& files = outputs.files = output_files(plan_.course, lab_, results, outputs.lists);
+    const std::string& platform = settings_.platform;
+    if (!platform.empty()) files[platform + ".csv"] = outputs.grades.text;
+    if (platform == "canvas" || platform == "moodle")
+      files["feedback.zip"] =
+          feedback_zip(outputs.grades.rows, results.term.scale, records() / "cache/feedback");
+    const SavedEdits saved = save_edits(folder_, settings_.written, files);
+    if (!saved.names.empty())
+      notes_.push_back(
+          say("class.saved-edits", saved.folder.string(), fmt::join(saved.names, ", ")));
+    for (const auto& [key, learner] : results.term.learners) settings_.names[key] = learner.name;
+    const OutputHashes hashes = hashes_of(files);
+    for (const auto& [name, hash] : hashes) settings_.written[name] += " " + hash;
+    write_settings(folder_, lab_, settings_);
+    replace_outputs(folder_, settings_.written, files);
+    settings_.written = hashes;
+    settings_.lines_told = results.log.lines().size();
+    write_settings(folder_, lab_, settings_);
+  }
+
+  void note_uploads(const ClassResults& results) {
+    std::vector<std::string> unversioned;
+    std::vector<std::string> unreadable;
+    const auto is_unreadable = [](const WrittenFile& file) {
+      return has(file.text, utf8_replacement);
+    };
+    for (const ClassRow& row : results.rows) {
+      if (!row.assessment->has_version) unversioned.push_back(row.label());
+      if (std::ranges::any_of(row.assessment->files, is_unreadable))
+        unreadable.push_back(row.label());
+    }
+    if (!unversioned.empty())
+      notes_.push_back(
+          say("class.unknown-version", unversioned.size(), fmt::join(unversioned, "; ")));
+    if (!unreadable.empty()) notes_.push_back(say("class.not-utf8", fmt::join(unreadable, "; ")));
+  }
+
+  const fs::path folder_;
+  const ClassPlan& plan_;
+  const Lab& lab_;
+  const TermOptions& options_;
+  const FileLock lock_;
+  ClassSettings settings_;
+  UploadStore store_;
+  Download download_;
+  ClassGrading grading_;
+  bool is_new_worksheet_ = false;
+  std::vector<std::string> unlisted_;  // as mark_download() returns them
+  std::vector<std::string> notes_;
+};
 
 }  // namespace
 
-ClassFolder::ClassFolder(fs::path folder, const Course& course, const Lab& lab, TermOptions options,
-                         std::vector<HandedIn> submissions)
-    : folder_(std::move(folder)),
-      course_(course),
-      lab_(lab),
-      options_(std::move(options)),
-      submissions_(std::move(submissions)),
-      lock_(lock_of_results(records())),
-      ledger_(read_ledger(folder_, lab)) {
-  if (ledger_.written.empty() && !ledger_.rows.empty()) adopt_older_results();
-  follow_entries(ledger_.rows, submissions_);
-  plan_.assignment = course.syllabus.named(lab.id);
-  place_written_parts();
-  if (ledger_.versions.empty())
-    for (const std::string& test : dropped_by_older(ledger_))
-      add_version(ledger_.versions[test], test, {{"drop", {}, {}}});
-  ledger_.decisions.clear();
-  const std::string what = options_.what.empty() ? lab.id : options_.what;
-  for (const std::string& origin : ledger_.history.origins)
-    ledger_.assignment = origin.substr(0, origin.find('#'));
-  if (ledger_.assignment.empty())
-    ledger_.assignment = in_lower_case(fmt::format("{}", fmt::join(listed_words(what), "+")));
-  learners_ = ledger_.rows;
-  for (const HandedIn& one : submissions_) learners_[one.key()] = identity_of(one);
-  note_filled_lines();  // an older grader has not
-  remember_options();
-  check_roster();
-  mark_late_work();
-  UnmergedCells unmerged;  // publish_results() tells them
-  const Decisions decisions = read_decisions(unmerged);
-  for (HandedIn& one : submissions_)
-    if (decisions.of(one.key()).word == "keep") restore_upload(one);
-  plan_.again = keys_for(learners_, options_.again);
-  plan_.dropped = decisions.dropped();
-  plan_.encoding = options_.encoding;
-  for (const auto& [key, row] : ledger_.rows) plan_.published.insert(row.submission);
-  agreed_ = keys_for(learners_, options_.publish_only);
-  if (options_.publishes_all)
-    for (const auto& [key, row] : learners_) agreed_.insert(key);
-}
-
-// Before 0.3.0 the reports were only in their files, and nothing tells whether those were edited.
-void ClassFolder::adopt_older_results() {
-  is_of_older_grader_ = true;
-  for (const char* name : {"canvas.csv", "moodle.csv", "blackboard.csv"})
-    ledger_.written[name] = "";
-  for (auto& [key, row] : ledger_.rows) {
-    const std::string report = "reports/" + row.report;
-    ledger_.written[report] = "";
-    if (fs::is_regular_file(folder_ / report))
-      row.findings = printable(read_text(folder_ / report));
-    if (!row.needs_review()) row.exported.insert(row.grade());
-  }
-}
-
-void ClassFolder::place_written_parts() {
-  if (plan_.assignment == nullptr) return;
-  const std::vector<WrittenPart>& parts = plan_.assignment->written;
-  WrittenColumns& columns = ledger_.written_columns;
-  const bool is_by_position = columns.empty() && !ledger_.rows.empty();
-  if (is_by_position) require_older_order(ledger_.rows, parts);
-  columns = columns_for_parts(columns, parts);
-  written_maxima_ = maxima_of(columns);
-  std::vector<std::string> labels = labels_of(columns);
-  if (is_by_position && parts.size() > 1)
-    for (const WrittenPart& part : parts) labels.push_back(part.file);
-  for (std::string& note : column_sentences(written_maxima_, labels))
-    notes_.push_back(std::move(note));
-}
-
-void ClassFolder::remember_options() {
-  if (!options_.platform.empty() && options_.platform != ledger_.platform) {
-    ledger_.platform = options_.platform;
-    ledger_.column.clear();
-    ledger_.worksheet.clear();
-  }
-  if (!options_.column.empty()) {
-    if (ledger_.platform.empty()) throw UsageError(say("class.for-missing"));
-    ledger_.column = options_.column;
-  }
-  if (!options_.due.empty()) ledger_.due = deadline_in(options_.due);
-  const std::string heading = import_heading(import_plan());
-  if (!options_.roster.empty())
-    ledger_.roster = read_table(options_.roster, options_.encoding, roster_headings);
-  CsvTable& sheet = ledger_.worksheet;
-  if (!options_.worksheet.empty()) {
-    if (ledger_.platform != "moodle") throw UsageError(say("class.worksheet-alone"));
-    if (!fs::exists(options_.worksheet))
-      throw UsageError(say("class.no-worksheet", options_.worksheet));
-    sheet = read_worksheet(options_.worksheet, heading, options_.encoding);
-  } else if (!sheet.empty()) {
-    notes_.push_back(say("class.worksheet-earlier"));
-  }
-  if (!sheet.empty() && column_in(sheet.front(), heading) == sheet.front().size())
-    throw UsageError(say("class.bad-worksheet", heading));
-}
-
-void ClassFolder::check_roster() {
-  if (ledger_.roster.empty()) return;
-  const Attendance found = attendance(ledger_.roster, learners_);
-  if (found.present == 0) {
-    const std::string sentence = say("class.roster-nobody", learners_.begin()->second.label());
-    if (!options_.roster.empty()) throw UsageError(sentence);
-    notes_.push_back(sentence);
-  } else if (!found.strangers.empty()) {
-    notes_.push_back(
-        say("class.roster-strangers", fmt::format("{}", fmt::join(found.strangers, "; "))));
-  }
-}
-
-// Moodle skips a line that is older than its own grade, which an earlier upload may have set.
-// Returns the learners who have had two grades or comments in this download of the worksheet.
-std::vector<std::string> ClassFolder::note_filled_lines() {
-  std::vector<std::string> regraded;
-  if (ledger_.platform != "moodle") return regraded;
-  const std::string download = key_of_entry(csv_of(ledger_.worksheet));
-  for (const auto& [key, row] : ledger_.rows) {
-    if (row.needs_review()) continue;
-    std::set<std::string>& comments = ledger_.filled[download + "/" + key];
-    comments.insert(worksheet_comment(row));
-    if (comments.size() > 1) regraded.push_back(row.label());
-  }
-  std::ranges::sort(regraded);
-  return regraded;
-}
-
-// A published row may still have a part that the assignment has lost.
-std::size_t ClassFolder::written_parts() const {
-  std::size_t parts = ledger_.written_columns.size();
-  for (const auto& [key, row] : ledger_.rows) parts = std::max(parts, row.written_maxima.size());
-  return parts;
-}
-
-void ClassFolder::mark_late_work() {
-  bool has_times = false;
-  for (HandedIn& one : submissions_) {
-    has_times = has_times || !one.time.empty();
-    if (!written_maxima_.empty() && one.is_typed_late) one.is_late = true;
-    if (!ledger_.due.empty() && one.time > ledger_.due) one.is_late = true;
-  }
-  if (has_times && ledger_.due.empty()) notes_.push_back(say("class.due-missing"));
-  if (!has_times && !options_.due.empty()) throw UsageError(say("class.due-useless"));
-  if (ledger_.worksheet.empty()) return;
-  const Worksheet sheet(ledger_.worksheet, import_heading(import_plan()), learners_);
-  for (HandedIn& one : submissions_) sheet.mark(one);
-}
-
-// A later download no longer has the published upload, but corrections must still reach it.
-void ClassFolder::restore_upload(HandedIn& submission) const {
-  if (!ledger_.rows.contains(submission.key())) return;
-  const ClassRow& row = ledger_.rows.at(submission.key());
-  const fs::path stored = records() / "uploads" / row.submission;
-  const bool has_code = !lab_.tests.empty();
-  if (has_code && !fs::is_directory(stored)) return;
-  if (has_code) submission.uploads = {{"", stored}};
-  submission.superseded.clear();
-  submission.is_late = row.is_late;
-  submission.time = row.time;
-  submission.stamp = row.stamp;
-  const bool is_found_again =
-      row.review == "does-not-build" || row.review == "refused" || row.review == other_tests_review;
-  submission.doubt = is_found_again ? "" : row.review;
-}
-
-Decisions ClassFolder::read_decisions(UnmergedCells& unmerged) const {
-  Decisions decisions(folder_ / "decisions.csv", lab_, learners_, options_.encoding,
-                      written_parts());
-  decisions.names_assignment(ledger_.assignment);
-  if (!options_.merge.empty()) {
-    if (!fs::exists(options_.merge)) throw UsageError(say("class.merge-absent", options_.merge));
-    const Decisions copy(options_.merge, lab_, learners_, options_.encoding, written_parts());
-    unmerged = merge_copy(copy, ledger_, decisions);
-  }
-  for (const std::string& key : keys_for(learners_, options_.reviewed)) decisions.accept(key);
-  for (const CsvRow& tests : read_csv(options_.drop))
-    for (const std::string& test : tests) decisions.drop(without_margins(test));
-  return decisions;
-}
-
-ImportPlan ClassFolder::import_plan() const {
-  return {ledger_.platform, options_.what, ledger_.column, ledger_.worksheet};
+ClassOutcome grade_class(const fs::path& folder, ClassPlan plan, const Lab& lab,
+                         const TermOptions& options, std::vector<HandedIn> submissions,
+                         const ClassProgress& tell) {
+  const FileMask private_files(FileMask::owner_only);
+  // The builds of the course are not about learners, and keep their usual permissions.
+  plan.judge_one = [&, judge_one = plan.judge_one](const Request& request, const Submission& one) {
+    const FileMask usual(private_files.before());
+    return judge_one(request, one);
+  };
+  if (has_settings(folder)) make_results_private(folder);
+  return ClassRun(folder, plan, lab, options, tell).run(std::move(submissions));
 }
 
 }  // namespace grader

@@ -4,6 +4,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_intake.hpp>
+#include <grader/engine/class/upload_files.hpp>
 #include <grader/engine/submission/written_answers.hpp>
 
 namespace grader {
@@ -58,14 +59,17 @@ Submission code_of(const Course& course, const std::vector<const Test*>& tests,
 
 }  // namespace
 
-Submission take_in_one(const Course& course, const std::vector<const Test*>& tests,
-                       const Assignment* assignment, const HandedIn& from) {
+Submission take_in_stored(const Course& course, const std::vector<const Test*>& tests,
+                          const Assignment* assignment, const StoredUpload& upload,
+                          const fs::path& folder) {
+  HandedIn from;
+  restore_files(folder, from);
   Submission submission = tests.empty() ? Submission() : code_of(course, tests, from);
   if (assignment == nullptr || assignment->written.empty()) return submission;
   if (tests.empty()) add_as_written(course, *assignment, from.uploads, submission);
   add_as_written(course, *assignment, from.typed, submission);
-  for (const std::string& name : from.superseded)
-    submission.written.push_back({say("class.answer-superseded", name), "unused", "", "", "", ""});
+  for (const std::string& name : upload.superseded)
+    submission.written.push_back({say("class.file-superseded", name), "unused", "", "", "", ""});
   return submission;
 }
 

@@ -1,50 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The page is three tables without a script: they are read out, searched, copied and printed.
 #include <grader/course/catalogue.hpp>
-#include <grader/course/text.hpp>
-#include <grader/engine/class/class_sheet.hpp>
+#include <grader/engine/class/class_page.hpp>
+#include <grader/engine/class/results_table.hpp>
 #include <grader/report/page_frame.hpp>
 #include <grader/report/printable.hpp>
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <cctype>
 
 namespace grader {
 namespace {
 
 constexpr std::size_t rules_shown_max = 8;
 
-std::string score_cell(const std::string& score, const std::string& max) {
-  const bool is_whole = score == max && score != "0";
-  return is_whole ? "<td class=\"whole\">" + score + " &#10003;</td>" : "<td>" + score + "</td>";
+std::string tagged(const char* tag, const std::string& words) {
+  return words.empty() ? "" : fmt::format("<{0}>{1}</{0}>\n", tag, markup_of(words));
 }
 
-struct Columns {  // that only some classes have
-  bool id = false;
-  bool bonus = false;
-  bool hints = false;
-  bool written = false;
-};
-
-Columns columns_for(const ClassRows& rows) {
-  Columns has;
-  for (const auto& [key, row] : rows) {
-    has.id = has.id || !row.id.empty();
-    has.bonus = has.bonus || (!row.bonus.empty() && row.bonus != "0");
-    has.written = has.written || !row.written_max.empty();
-    has.hints = has.hints || row.hints >= 0;
+std::string step_lists(const StepLists& lists) {
+  std::string text;
+  for (const StepList& list : lists) {
+    text += tagged("p", list.heading) + "<ul class=\"steps\">\n";
+    for (const ListedStep& step : list.steps)
+      text += step.link.empty() ? tagged("li", step.text)
+                                : fmt::format("<li><a href=\"{}\">{}</a></li>\n", step.link,
+                                              markup_of(step.text));
+    text += "</ul>\n";
   }
-  return has;
+  return text;
 }
 
-std::string name_cells(const ClassRow& row, Columns has) {
-  const std::string text = fmt::format("<tr><th scope=\"row\"><a href=\"reports/{}\">{}</a></th>",
-                                       address_of(row.report), markup_of(row.name));
-  return has.id ? text + "<td class=\"word\">" + markup_of(row.id) + "</td>" : text;
+std::string score_cell(Hundredths score, Hundredths max) {
+  const bool is_whole = score == max && score > Hundredths();
+  return is_whole ? "<td class=\"whole\">" + score.text() + " &#10003;</td>"
+                  : "<td>" + score.text() + "</td>";
+}
+
+std::string column_heading(const std::string& words, const char* classes = "") {
+  return fmt::format("<th scope=\"col\"{}>{}</th>", classes, markup_of(words));
+}
+
+std::string points_heading(const std::string& words, Hundredths max) {
+  return fmt::format("<th scope=\"col\">{}<br><small>{}</small></th>", markup_of(words),
+                     markup_of(say("class.of", max.text())));
 }
 
 std::string note_cell(const ClassRow& row) {
@@ -52,134 +51,133 @@ std::string note_cell(const ClassRow& row) {
   const auto add = [&](const char* tag, const std::string& words) {
     if (!words.empty()) text += fmt::format("<{0}>{1}</{0}> ", tag, markup_of(words));
   };
-  if (row.is_late) add("b", say("class.late"));
-  if (!row.decision.score.empty())
-    add("b", say("class.page-overridden"));
-  else if (row.decision.settles())
-    add("b", say("class.page-accepted"));
-  if (row.decision.word == "keep") add("b", say("class.page-kept"));
-  add("q", row.decision.remark);
-  add("div", row.pending);
-  const auto link = [&](const char* start, const char* words) {
-    text += fmt::format("<a href=\"{}{}\">{}</a> ", start, address_of(row.report), say(words));
-  };
-  if (!row.written_max.empty()) link("answers.html#", "class.written-answer");
-  if (!row.hidden_failures.empty()) link("private/", "class.hidden-failures");
-  return text + markup_of(row.note) + "</td></tr>\n";
+  if (!row.is_in_download) add("b", say("class.page-missing"));
+  if (row.upload.is_late) add("b", say("class.late"));
+  if (row.grade.score) add("b", say("class.page-overridden", row.grade.score->text()));
+  if (row.grade.adjust) add("b", say("class.page-adjusted", row.grade.adjust->text()));
+  add("q", one_line(row.grade.remark));
+  if (!row.assessment->hidden_failures.empty())
+    text += fmt::format("<a href=\"{}\">{}</a> ", report_address("private/", row),
+                        say("class.hidden-failures"));
+  return text + markup_of(row.assessment->note) + "</td>";
 }
 
-std::string row_for(const ClassRow& row, const std::vector<std::string>& tasks, Columns has) {
-  std::string text = name_cells(row, has) + score_cell(row.grade(), row.max);
-  if (has.bonus) text += "<td>" + row.bonus + "</td>";
-  for (const std::string& task : tasks) {
-    const TaskScore* const score = score_in(row, task);
-    text += score == nullptr ? "<td></td>" : score_cell(score->score, score->max);
+class PointsTable {
+ public:
+  explicit PointsTable(const ClassResults& results)
+      : results_(results), scale_(results.term.scale), tasks_(tasks_in(results.rows)) {
+    for (const ClassRow& row : results.rows) {
+      has_ids_ = has_ids_ || !row.id.empty();
+      has_bonus_ = has_bonus_ || row.assessment->bonus > Hundredths();
+    }
   }
-  if (has.written) text += "<td>" + row.written_points() + "</td>";
-  if (has.hints)
-    text += "<td>" + (row.hints < 0 ? std::string() : std::to_string(row.hints)) + "</td>";
-  return text + note_cell(row);
-}
 
-std::string heading(const std::string& words, const char* classes = "") {
-  return fmt::format("<th scope=\"col\"{}>{}</th>", classes, markup_of(words));
-}
+  [[nodiscard]] std::string markup() const {
+    std::string text = "<div class=\"scroll\" tabindex=\"0\"><table class=\"class\">\n<thead><tr>";
+    text += column_heading(say("class.submission"));
+    if (has_ids_) text += column_heading(say("class.id"), " class=\"word\"");
+    text += points_heading(say("class.score"), scale_.max());
+    if (has_bonus_) text += column_heading(say("class.bonus"));
+    for (const auto& [task, max] : tasks_) text += points_heading(task, max);
+    for (const ScalePart& part : scale_.parts) text += points_heading(part.file, part.max);
+    text += column_heading(say("class.note"), " class=\"note\"") + "</tr></thead>\n<tbody>\n";
+    for (const ClassRow* row : waiting_first(results_.rows)) text += line_for(*row);
+    return text + "</tbody></table></div>\n";
+  }
 
-std::string task_heading(const ClassRows& rows, const std::string& task) {
-  std::string max;
-  for (const auto& [key, row] : rows)
-    if (const TaskScore* const score = score_in(row, task)) max = score->max;
-  return fmt::format("<th scope=\"col\">{}<br><small>{}</small></th>", markup_of(task),
-                     markup_of(say("class.of", max)));
-}
+ private:
+  [[nodiscard]] std::string line_for(const ClassRow& row) const {
+    std::string text = fmt::format("<tr><th scope=\"row\"><a href=\"{}\">{}</a></th>",
+                                   report_address("reports/", row), markup_of(row.name));
+    if (has_ids_) text += "<td class=\"word\">" + markup_of(row.id) + "</td>";
+    text += row.waits() ? "<td class=\"review\">" + markup_of(row.reason_words()) + "</td>"
+                        : score_cell(*row.grade.points, scale_.max());
+    if (has_bonus_) text += "<td>" + row.assessment->bonus.text() + "</td>";
+    for (const auto& [task, max] : tasks_) {
+      const TaskScore* const score = score_in(row, task);
+      text += score == nullptr ? "<td></td>" : score_cell(score->score, score->max);
+    }
+    for (const std::optional<Hundredths>& points : row.grade.parts)
+      text += fmt::format("<td><a href=\"answers.html#{}\">{}</a></td>", row.grade.upload,
+                          points ? points->text() : say("class.page-read"));
+    return text + note_cell(row) + "</tr>\n";
+  }
 
-std::string table_begin(Columns has) {
-  return "<div class=\"scroll\" tabindex=\"0\"><table class=\"class\">\n<thead><tr>" +
-         heading(say("class.submission")) +
-         (has.id ? heading(say("class.id"), " class=\"word\"") : "");
-}
+  const ClassResults& results_;
+  const Scale& scale_;
+  const std::map<std::string, Hundredths> tasks_;
+  bool has_ids_ = false;
+  bool has_bonus_ = false;
+};
 
-std::string review_table(const ClassRows& rows) {
-  const Columns has = columns_for(rows);
-  std::string body;
-  for (const ClassRow* row : rows_by_name(rows))
-    if (row->needs_review())
-      body += fmt::format("{}<td class=\"word review\">{}</td><td>{}</td>{}", name_cells(*row, has),
-                          markup_of(review_words(*row)), row->score,
-                          note_cell(*row));
-  if (body.empty()) return "";
-  return fmt::format(
-      "<h2>{}</h2>\n<p>{}</p>\n{}{}{}{}</tr></thead>\n<tbody>\n{}</tbody></table></div>\n"
-      "<h2>{}</h2>\n",
-      markup_of(say("class.to-review-title")), markup_of(say("class.to-review-how")),
-      table_begin(has), heading(say("class.problem"), " class=\"word\""),
-      heading(say("class.provisional")), heading(say("class.note"), " class=\"note\""), body,
-      markup_of(say("class.scored")));
-}
-
-std::string class_table(const ClassRows& rows) {
-  const std::vector<std::string> tasks = tasks_in(rows);
-  const Columns has = columns_for(rows);
-  std::string text = table_begin(has) + heading(say("class.score"));
-  if (has.bonus) text += heading(say("class.bonus"));
-  for (const std::string& task : tasks) text += task_heading(rows, task);
-  if (has.written) text += heading(say("class.written-answer"));
-  if (has.hints) text += heading(say("class.hints"));
-  text += heading(say("class.note"), " class=\"note\"") + "</tr></thead>\n<tbody>\n";
-  for (const ClassRow* row : rows_by_name(rows))
-    if (!row->needs_review()) text += row_for(*row, tasks, has);
-  return text + "</tbody></table></div>\n";
-}
-
-std::string rules_table(const Course& course, const ClassRows& rows) {
-  std::vector<BrokenRule> rules = broken_rules(course, rows);
-  if (rules.empty()) return "<p>" + markup_of(say("class.no-rule-broken")) + "</p>\n";
-  rules.resize(std::min(rules.size(), rules_shown_max));
+std::string rules_table(const Course& course, const std::vector<ClassRow>& rows) {
+  std::map<std::string, int> counts;
+  for (const ClassRow& row : rows)
+    for (const std::string& rule : row.assessment->broken_rules)
+      if (course.rule(rule) != nullptr) ++counts[rule];
+  if (counts.empty()) return tagged("p", say("class.no-rule-broken"));
+  std::multimap<int, std::string, std::greater<>> sorted;
+  for (const auto& [rule, count] : counts) sorted.emplace(count, rule);
+  while (sorted.size() > rules_shown_max) sorted.erase(std::prev(sorted.end()));
   std::string text = "<div class=\"scroll\" tabindex=\"0\"><table class=\"rules\">\n<thead><tr>";
-  text +=
-      heading(say("class.rule")) + heading(say("class.submissions")) + "</tr></thead>\n<tbody>\n";
-  for (const BrokenRule& broken : rules)
+  text += column_heading(say("class.rule")) + column_heading(say("class.submissions"));
+  text += "</tr></thead>\n<tbody>\n";
+  for (const auto& [count, rule] : sorted)
     text += fmt::format(
         "<tr><th scope=\"row\">{}<br><code>./grade explain {}</code></th><td>{}</td></tr>\n",
-        markup_of(broken.rule->sentence), markup_of(broken.rule->id), broken.submissions);
+        markup_of(course.rule(rule)->sentence), markup_of(rule), count);
   return text + "</tbody></table></div>\n";
 }
 
-std::string absent_list(const std::vector<std::string>& absent) {
-  if (absent.empty()) return "";
-  std::string text = "<h2>" + markup_of(say("class.absent-title")) + "</h2>\n<ul>\n";
-  for (const std::string& name : absent) text += "<li>" + markup_of(name) + "</li>\n";
-  return text + "</ul>\n";
+std::string log_section(const ClassResults& results) {
+  std::vector<std::vector<const LogLine*>> runs;
+  for (const LogLine& line : results.log.lines()) {
+    if (line.kind == Logged::exported) continue;
+    if (runs.empty() || runs.back().front()->time != line.time) runs.emplace_back();
+    runs.back().push_back(&line);
+  }
+  if (runs.empty()) return "";
+  std::ranges::reverse(runs);
+  std::string text = tagged("h2", say("class.log-title"));
+  for (const std::vector<const LogLine*>& run : runs) {
+    text +=
+        "<details>" + tagged("summary", say("class.log-run", run[0]->time, run.size())) + "<ul>";
+    for (const LogLine* line : run)
+      text += tagged("li", log_sentence(*line, results.term.learners));
+    text += "</ul></details>\n";
+  }
+  return text;
 }
 
 }  // namespace
 
-std::string address_of(const std::string& name) {
-  std::string address;
-  for (const char c : name) {
-    const auto byte = static_cast<unsigned char>(c);
-    const bool is_plain = std::isalnum(byte) != 0 || c == '-' || c == '_' || c == '.';
-    address += is_plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
-  }
-  return address;
+std::string log_sentence(const LogLine& line, const Learners& learners) {
+  const auto learner = learners.find(line.learner);
+  const std::string who = learner == learners.end() ? line.subject : learner->second.label();
+  const auto shown = [&](const std::string& value) {
+    if (line.kind == Logged::grade) return value.empty() ? say("class.log-no-grade") : value;
+    return value.empty() ? say("class.log-empty") : "\"" + one_line(value) + "\"";
+  };
+  if (line.kind == Logged::grade)
+    return say("class.log-grade", who, shown(line.from), shown(line.to), line.why);
+  if (line.kind == Logged::comment) return say("class.log-comment", who, shown(line.to));
+  return say("class.log-cell", who, line.column, line.sheet, shown(line.from), shown(line.to));
 }
 
-std::string class_page(const Course& course, const Lab& lab, const ClassRows& rows,
-                       const std::vector<std::string>& absent) {
+std::string class_page(const Course& course, const Lab& lab, const ClassResults& results,
+                       const ClassLists& lists) {
   const std::string title =
       markup_of(say(lab.folder.empty() ? "class.title-of" : "class.title", lab.id, lab.title));
   std::string text = page_head(title, {"show.css", "class.css"}) + page_header(title) + "<main>\n";
-  text += "<p>" + markup_of(say("class.how-many", rows.size())) + "</p>\n";
-  const auto is_held = [](const auto& row) { return !row.second.pending.empty(); };
-  if (const auto held = std::count_if(rows.begin(), rows.end(), is_held); held > 0)
-    text += "<p class=\"review\">" + markup_of(say("class.page-held", held)) + "</p>\n";
-  if (const std::vector<BrokenRule> rules = broken_rules(course, rows); !rules.empty())
-    text += fmt::format("<p>{} <a href=\"#rules\">{}</a></p>\n", markup_of(say("class.first-rule")),
-                        markup_of(rules.front().rule->sentence));
-  text += review_table(rows) + class_table(rows) + absent_list(absent);
-  text +=
-      "<h2 id=\"rules\">" + markup_of(say("class.rules")) + "</h2>\n" + rules_table(course, rows);
-  return text + "</main>\n</body>\n</html>\n";
+  text += tagged("h2", say("class.do-title"));
+  text += lists.to_take.empty() ? tagged("p", say("class.do-nothing")) : step_lists(lists.to_take);
+  if (!lists.to_know.empty())
+    text += tagged("h2", say("class.know-title")) + step_lists(lists.to_know);
+  text += tagged("h2", say("class.scored"));
+  text += tagged("p", say("class.how-many", results.rows.size())) + PointsTable(results).markup();
+  if (!lab.tests.empty())
+    text += tagged("h2", say("class.rules")) + rules_table(course, results.rows);
+  return text + log_section(results) + "</main>\n</body>\n</html>\n";
 }
 
 }  // namespace grader

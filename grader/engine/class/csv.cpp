@@ -3,7 +3,6 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
-#include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/csv.hpp>
 #include <grader/engine/submission/code_page_repair.hpp>
@@ -66,10 +65,7 @@ std::string csv_quoted(const std::string& text) {
   return cell + '"';
 }
 
-// Excel evaluates a cell that begins with one of these characters, even if the cell is quoted.
-std::string csv_text(const std::string& text) {
-  return csv_quoted(text.find_first_of("=+-@\t\r") == 0 ? "'" + text : text);
-}
+std::string csv_text(const std::string& text) { return csv_quoted(as_text_cell(text)); }
 
 std::string csv_line(const CsvRow& cells) { return fmt::format("{}\r\n", fmt::join(cells, ",")); }
 
@@ -144,11 +140,9 @@ std::string id_in(const std::string& cell) {
   return id;
 }
 
-std::string points_in(const std::string& cell) {
-  static const Pattern number(R"(0{0,3}(\d{1,5})(?:[.,](\d?[1-9])?0{0,5})?)");
-  const auto found = number.match(without_margins(cell));
-  if (!found) return "";
-  return (*found)[2].empty() ? (*found)[1] : (*found)[1] + "." + (*found)[2];
+// Excel evaluates a cell that begins with one of these characters, even if the cell is quoted.
+std::string as_text_cell(const std::string& text) {
+  return text.find_first_of("=+-@\t\r") == 0 ? "'" + text : text;
 }
 
 }  // namespace grader

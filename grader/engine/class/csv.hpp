@@ -41,9 +41,6 @@ CsvTable read_table(const std::filesystem::path& file, const std::string& encodi
 std::size_t column_in(const CsvRow& head, const std::string& heading);
 // Undoes a spreadsheet's formatting of an id: " 48101.0" becomes "48101".
 std::string id_in(const std::string& cell);
-
-// Normalises a number: "12,50" and "12.5" both become "12.5". Returns "" unless the cell is a
-// number with at most two decimals.
-std::string points_in(const std::string& cell);
+std::string as_text_cell(const std::string& text);  // csv_text() without the quotes
 
 }  // namespace grader

@@ -11,6 +11,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <tuple>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -50,7 +51,6 @@ std::optional<ExportEntry> read_canvas_name(ExportEntry entry) {
   entry.id = (*found)[3];
   entry.student = (*found)[1].empty() ? entry.id : (*found)[1];
   entry.is_late = !(*found)[2].empty();
-  entry.attempt = entry.is_late ? "late" : "";
   entry.upload = fmt::format("{:0>20}", (*found)[4]);
   entry.is_work = !(*found)[4].empty();
   entry.is_importable = !entry.id.starts_with("anon_");
@@ -58,24 +58,29 @@ std::optional<ExportEntry> read_canvas_name(ExportEntry entry) {
   return entry;
 }
 
-// An ordinary name such as "ada_2026_10_lab.zip" also matches Canvas' pattern. A match is therefore
-// accepted only if it is consistent with a real export: all entries with this user id have the same
-// student's name, and no two of them have the same file id.
-void read_canvas_names(std::vector<ExportEntry>& entries) {
+// An ordinary name such as "ada_2026_10_lab.zip" also matches Canvas' pattern. In a real export, all
+// entries with one user id have the same student's name, and no two have the same file id. But a
+// student's name may change between two downloads that are unpacked into one folder. So entries that
+// break this rule are accepted too, if most entries keep it or the teacher has named Canvas.
+void read_canvas_names(std::vector<ExportEntry>& entries, bool is_canvas) {
   std::map<ExportEntry*, ExportEntry> read;
-  std::map<std::string, std::set<std::string>> names;  // by id
-  std::map<std::string, int> uses;  // counts the entries with each user id and file id
+  std::map<std::string, std::set<std::string>> names;              // by id
+  std::map<std::tuple<std::string, bool, std::string>, int> uses;  // by id, lateness and file id
   for (ExportEntry& entry : entries) {
     if (!entry.platform.empty() || fs::is_directory(fs::symlink_status(entry.path))) continue;
     if (const auto one = read_canvas_name(entry)) {
       names[one->id].insert(one->student);
-      if (one->is_work) ++uses[one->id + one->attempt + one->upload];
+      if (one->is_work) ++uses[{one->id, one->is_late, one->upload}];
       read.emplace(&entry, *one);
     }
   }
-  for (auto& [entry, one] : read)
-    if (names[one.id].size() == 1 && uses[one.id + one.attempt + one.upload] <= 1)
-      *entry = std::move(one);
+  const auto is_regular = [&](const auto& entry) {
+    const ExportEntry& one = entry.second;
+    return names[one.id].size() == 1 && uses[{one.id, one.is_late, one.upload}] <= 1;
+  };
+  is_canvas = is_canvas || 2 * std::ranges::count_if(read, is_regular) > std::ssize(entries);
+  for (const auto& entry : read)
+    if (is_canvas || is_regular(entry)) *entry.first = entry.second;
 }
 
 // Parses Blackboard's file names, which begin with TITLE_USERNAME. Both parts may contain
@@ -166,16 +171,17 @@ class BlackboardNames {
 
 }  // namespace
 
-std::vector<ExportEntry> read_export_names(const std::vector<fs::path>& entries) {
+std::vector<ExportEntry> read_export_names(const std::vector<fs::path>& entries, EntryNames names) {
   std::vector<ExportEntry> read(entries.size());
   for (std::size_t i = 0; i < entries.size(); ++i) {
     read[i].path = entries[i];
     read[i].file = entries[i].filename().string();
   }
+  if (names == EntryNames::plain) return read;
   BlackboardNames(read).describe();
   for (ExportEntry& entry : read)
     if (entry.platform.empty()) read_moodle_name(entry);
-  read_canvas_names(read);
+  read_canvas_names(read, names == EntryNames::canvas);
   return read;
 }
 

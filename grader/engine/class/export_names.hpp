@@ -10,8 +10,9 @@
 //   Blackboard   TITLE_USERNAME_attempt_TIME_FILE, and the receipt TITLE_USERNAME_attempt_TIME.txt.
 //                The word "attempt" is in the language of the course
 //
-// Interface: read_export_names(entries) describes each entry of one folder, in the same order. A
-// name alone can be ambiguous, so the other entries and Blackboard's receipts are consulted too.
+// Interface: read_export_names(entries, names) describes each entry of one folder, in the same
+// order. A name alone can be ambiguous, so the other entries and Blackboard's receipts are
+// consulted too.
 // Invariant: an entry that fits no platform has only its `path` and `file`.
 // Thread rule: any thread. Files are only read, never written.
 #pragma once
@@ -28,7 +29,7 @@ struct ExportEntry {
   std::string platform;  // "canvas", "moodle", "blackboard"
   std::string student;
   std::string id;
-  std::string attempt;  // compares greater for a later attempt
+  std::string attempt;  // Blackboard's time; compares greater for a later attempt
   // Canvas' file id, zero-padded, so that a later upload compares greater
   std::string upload;
   bool is_late = false;
@@ -36,6 +37,9 @@ struct ExportEntry {
   bool is_importable = true;  // true if the platform's gradebook can match `id` to a student
 };
 
-std::vector<ExportEntry> read_export_names(const std::vector<std::filesystem::path>& entries);
+enum class EntryNames { unknown, plain, canvas };  // what the teacher has said about them
+
+std::vector<ExportEntry> read_export_names(const std::vector<std::filesystem::path>& entries,
+                                           EntryNames names = EntryNames::unknown);
 
 }  // namespace grader

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/feedback.hpp>
 #include <grader/engine/package/pack.hpp>
@@ -66,32 +67,42 @@ std::string findings_of(const Course& course, RunResult run, const std::set<std:
   return text + say("class.dropped", fmt::format("{}", fmt::join(dropped, ", "))) + "\n";
 }
 
-std::string learner_report(const ClassRow& row) {
+std::string learner_report(const ClassRow& row, const Scale& scale) {
+  const Grade& grade = row.grade;
   std::string text = say("class.report-for", row.label()) + "\n";
-  text += row.needs_review() ? say("class.report-open", review_words(row))
-                             : say("class.report-grade", row.grade(), row.max);
-  if (!row.decision.score.empty()) text += " " + say("class.report-overridden");
-  if (!row.written_max.empty() && !row.needs_review() && row.decision.score.empty())
-    text += "\n" + say("class.report-written", row.written_points(), row.written_max);
-  if (row.written_parts().size() > 1 && !row.needs_review() && row.decision.score.empty())
-    for (const std::size_t part : row.written_parts())
-      text += "\n  " + say("class.written-part", row.part_name(part),
-                           row.decision.written_for(part), row.written_maxima[part]);
-  if (row.is_late) text += "\n" + say("class.report-late");
-  if (row.decision.word == "keep") text += "\n" + say("class.report-kept");
-  if (!row.decision.remark.empty()) text += "\n" + say("class.report-remark", row.decision.remark);
-  return text + "\n\n" + row.findings;
+  text += row.waits() ? say("class.report-open", row.reason_words())
+                      : say("class.report-grade", row.points(), scale.max().text());
+  if (!row.waits() && grade.score) text += " " + say("class.report-overridden");
+  for (std::size_t part = 0; part < scale.parts.size() && !row.waits() && !grade.score; ++part)
+    text += "\n" + say("class.report-written", scale.parts[part].file,
+                       text_or_blank(grade.parts[part]), scale.parts[part].max.text());
+  if (!row.waits() && grade.adjust)
+    text += "\n" + say("class.report-adjusted", grade.adjust->text());
+  if (row.upload.is_late) text += "\n" + say("class.report-late");
+  if (!row.waits() && row.is_in_download && !row.upload.is_in_download)
+    text += "\n" + say("class.report-kept");
+  if (!grade.remark.empty()) text += "\n" + say("class.report-remark", grade.remark);
+  return text + "\n\n" + row.assessment->findings;
 }
 
-std::string feedback_zip(const GradedRows& rows, const std::filesystem::path& scratch) {
+// Packing takes a process, so the zip of each report is kept until that report changes.
+std::string feedback_zip(const GradedRows& rows, const Scale& scale,
+                         const std::filesystem::path& cache) {
   std::map<std::string, std::string> files;
+  std::set<std::filesystem::path> used;
   for (const ClassRow* row : rows) {
     if (row->reply_to.empty()) continue;
-    const std::string report = learner_report(*row);
-    files[addressee(*row) + row->reply_to] =
-        row->reply_to.ends_with(".zip") ? zip_of({{"report.txt", report}}, scratch) : report;
+    std::string& file = files[addressee(*row) + row->reply_to] = learner_report(*row, scale);
+    if (!row->reply_to.ends_with(".zip")) continue;
+    Sha256 hash;
+    hash.add(file);
+    const std::filesystem::path kept = *used.insert(cache / (hash.hex() + ".zip")).first;
+    if (!has_content(kept)) write_text(kept, zip_of({{"report.txt", file}}, cache / "packing"));
+    file = read_text(kept);
   }
-  return zip_of(files, scratch);
+  for (const std::filesystem::path& kept : files_under(cache))
+    if (!used.contains(kept)) std::filesystem::remove(kept);
+  return zip_of(files, cache / "packing");
 }
 
 }  // namespace grader

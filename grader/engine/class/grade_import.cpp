@@ -2,10 +2,10 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
-#include <grader/engine/class/class_sheet.hpp>
-#include <grader/engine/class/csv.hpp>
+#include <grader/course/text.hpp>
 #include <grader/engine/class/grade_import.hpp>
 #include <grader/engine/class/worksheet.hpp>
+#include <grader/report/printable.hpp>
 
 #include <algorithm>
 
@@ -14,57 +14,51 @@ namespace {
 
 // Canvas requires these five columns in this order, and finds a student by the column "ID". The
 // maximum is written only for a new assignment, because an existing assignment keeps its own.
-std::string canvas_import(const ImportPlan& plan, const GradedRows& rows) {
+std::string canvas_import(const ImportPlan& plan, const GradedRows& rows, Hundredths max) {
   std::string text = csv_line({"Student", "ID", "SIS User ID", "SIS Login ID", "Section",
                                csv_quoted(import_heading(plan))});
   if (plan.column.empty() && !rows.empty())
-    text += csv_line({"Points Possible", "", "", "", "", rows.front()->max});
+    text += csv_line({"Points Possible", "", "", "", "", max.text()});
   for (const ClassRow* row : rows)
-    text += csv_line({csv_text(row->name), row->id, "", "", "", row->grade()});
-  return text;
-}
-
-// Moodle refuses a worksheet without the column "Last modified (grade)". The column has no date
-// here, so Moodle overwrites an existing grade only if the teacher allows that on the upload page.
-std::string moodle_import(const ImportPlan& plan, const GradedRows& rows) {
-  std::string text = csv_line(
-      {"Identifier", "Full name", csv_quoted(import_heading(plan)), "Last modified (grade)"});
-  for (const ClassRow* row : rows)
-    text += csv_line({"Participant " + row->id, csv_text(row->name), row->grade(), "-"});
+    text += csv_line({csv_text(row->name), row->id, "", "", "", row->points()});
   return text;
 }
 
 std::string blackboard_import(const ImportPlan& plan, const GradedRows& rows) {
   std::string text = csv_line({csv_quoted("Username"), csv_quoted(import_heading(plan))});
-  for (const ClassRow* row : rows) text += csv_line({csv_text(row->id), csv_quoted(row->grade())});
+  for (const ClassRow* row : rows) text += csv_line({csv_text(row->id), csv_quoted(row->points())});
   return text;
 }
 
-// All grades in one gradebook column must be out of the same maximum, so this picks the most common
-// one. In a tie, it prefers the maximum of the rows with a pending change. Those rows still have
-// their old grade, so the column keeps its old maximum.
-std::string maximum_of_column(const ClassRows& rows) {
-  // Maps a maximum to its number of grades, and to how many of those have a pending change.
-  std::map<std::string, std::pair<int, int>> counts;
-  for (const auto& [key, row] : rows) {
-    if (row.needs_review() || row.max.empty()) continue;
-    ++counts[row.max].first;
-    if (!row.pending.empty()) ++counts[row.max].second;
+// Canvas heads a column "Lab 1 (4711)", and Blackboard "Lab 1 [Total Pts: 40 Score] |4711".
+std::vector<std::size_t> gradebook_columns(const ImportPlan& plan) {
+  const CsvRow& head = plan.roster.front();
+  if (const std::size_t exact = column_in(head, import_heading(plan)); exact < head.size())
+    return {exact};
+  const CsvRow names = plan.column.empty() ? CsvRow{import_heading(plan), plan.lab, plan.title}
+                                           : CsvRow{plan.column};
+  std::vector<std::size_t> found;
+  for (std::size_t column = 0; column < head.size(); ++column) {
+    const std::size_t end = head[column].rfind(plan.platform == "canvas" ? " (" : " [");
+    if (end == 0 || end == std::string::npos) continue;
+    if (column_in(names, head[column].substr(0, end)) < names.size()) found.push_back(column);
   }
-  const auto most =
-      std::ranges::max_element(counts, {}, [](const auto& one) { return one.second; });
-  return most == counts.end() ? "" : most->first;
+  return found;
 }
 
-// The reason why the row is left out of the import, or "" if it is imported.
-std::string why_not_imported(const ImportPlan& plan, const ClassRow& row, const std::string& max) {
-  if (row.score.empty() && row.needs_review()) return say("class.out-fault", row.label());
-  if (row.platform != plan.platform || (!row.is_importable && plan.worksheet.empty()))
-    return say("class.out-no-id", row.label());
-  if (row.needs_review()) return say("class.out-review", row.label(), review_words(row));
-  if (!row.max.empty() && row.max != max)
-    return say("class.out-maximum", row.label(), row.grade(), row.max, max);
-  return "";
+// The grades that the platform shows, by the learner's id in lower case.
+std::map<std::string, std::string> gradebook_cells(const ImportPlan& plan, GradeImport& result) {
+  if (plan.roster.empty()) return {};
+  const std::size_t ids =
+      column_in(plan.roster.front(), plan.platform == "canvas" ? "ID" : "Username");
+  const std::vector<std::size_t> columns = gradebook_columns(plan);
+  if (ids == plan.roster.front().size() || columns.size() != 1) {
+    result.notes.push_back(say("class.gradebook-no-column", import_heading(plan)));
+    return {};
+  }
+  std::map<std::string, std::string> cells;
+  for (const CsvRow& row : plan.roster) cells[in_lower_case(id_in(row[ids]))] = row[columns[0]];
+  return cells;
 }
 
 }  // namespace
@@ -74,29 +68,38 @@ std::string import_heading(const ImportPlan& plan) {
   return plan.platform == "moodle" ? "Grade" : say("class.column-title", plan.lab);
 }
 
-GradeImport grade_import(const ImportPlan& plan, const ClassRows& rows) {
+bool may_replace_grade(const ClassResults& results, const ClassRow& row, const std::string& label,
+                       const std::string& shown, GradeImport& result) {
+  const std::set<Hundredths> logged = results.log.grades_of(row.key);
+  if (export_of(row.grade, row.is_in_download, shown, logged) == Export::yes) return true;
+  result.graded_there.emplace_back(
+      &row, say("class.out-graded", label, one_line(shown), row.points(),
+                row_to_fill(results.entries, row.grade.upload, "score").text()));
+  return false;
+}
+
+GradeImport grade_import(const ImportPlan& plan, const ClassResults& results) {
   GradeImport result;
+  const bool is_moodle = plan.platform == "moodle";
+  std::map<std::string, std::string> shown;
+  if (!is_moodle) shown = gradebook_cells(plan, result);
   GradedRows graded;
-  const std::string max = maximum_of_column(rows);
-  for (const ClassRow* row : rows_by_name(rows)) {
-    // A row that waits only for written points, or for a held decision to be settled, is skipped
-    // without a message, because the summary reports such rows separately.
-    if (row->needs_review() && !row->is_provisional()) continue;
-    const std::string why = why_not_imported(plan, *row, max);
-    if (why.empty())
-      graded.push_back(row);
-    else
-      result.left_out.push_back(why);
+  for (const ClassRow& row : results.rows) {
+    if (export_of(row.grade, row.is_in_download, "", {}) != Export::yes) continue;
+    if (row.platform != plan.platform || (!row.is_importable && !is_moodle))
+      result.left_out.emplace_back(&row, say("class.out-no-id", row.label(), row.points()));
+    else if (may_replace_grade(results, row, row.label(), shown[in_lower_case(row.id)], result))
+      graded.push_back(&row);
   }
-  if (!plan.worksheet.empty()) {
-    Worksheet(plan.worksheet, import_heading(plan), rows).fill(graded, result);
+  if (is_moodle) {
+    Worksheet(plan.worksheet, import_heading(plan), results.term.learners)
+        .fill(results, graded, result);
     return result;
   }
   result.grades = graded.size();
   result.rows = graded;
-  if (plan.platform == "canvas") result.text = canvas_import(plan, graded);
-  if (plan.platform == "moodle") result.text = moodle_import(plan, graded);
-  if (plan.platform == "blackboard") result.text = blackboard_import(plan, graded);
+  result.text = plan.platform == "canvas" ? canvas_import(plan, graded, results.term.scale.max())
+                                          : blackboard_import(plan, graded);
   return result;
 }
 

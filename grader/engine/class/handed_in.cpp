@@ -54,10 +54,16 @@ std::string without_canvas_number(const std::string& file) {
   return found ? (*found)[1] + (*found)[2] : file;
 }
 
+// A folder may hold two downloads, one unpacked over the other. Of the same file in both, the one
+// that is not late counts, since Canvas removes the mark after an extension.
+auto age_of_entry(const ExportEntry& entry) {
+  return std::tuple(entry.attempt, entry.upload, !entry.is_late, entry.path);
+}
+
 bool supersedes(const ExportEntry& later, const ExportEntry& entry) {
-  if (!later.is_work) return false;
-  if (later.attempt != entry.attempt) return later.attempt > entry.attempt;
-  return later.upload > entry.upload &&
+  if (!later.is_work || age_of_entry(later) <= age_of_entry(entry)) return false;
+  if (later.attempt != entry.attempt || later.is_late != entry.is_late) return true;
+  return entry.platform == "canvas" &&
          without_canvas_number(later.file) == without_canvas_number(entry.file);
 }
 
@@ -86,12 +92,12 @@ std::string time_of_attempt(std::string attempt) {
 }
 
 HandedIn joined_entries(const std::vector<ExportEntry>& entries) {
-  const ExportEntry& first = entries.front();
+  const ExportEntry& last = *std::ranges::max_element(entries, {}, age_of_entry);
   HandedIn one;
-  one.name = first.student;
-  one.platform = first.platform;
-  one.id = first.id;
-  one.is_importable = first.is_importable;
+  one.name = last.student;
+  one.platform = last.platform;
+  one.id = last.id;
+  one.is_importable = last.is_importable;
   for (const ExportEntry& entry : entries) {
     // An entry that is not a file upload is text that the student typed. Blackboard is the
     // exception: there it is a receipt.
@@ -102,12 +108,17 @@ HandedIn joined_entries(const std::vector<ExportEntry>& entries) {
     if (!entry.is_work) continue;
     if (std::any_of(entries.begin(), entries.end(),
                     [&](const ExportEntry& other) { return supersedes(other, entry); })) {
-      one.superseded.push_back(entry.path.filename().string());
+      const auto is_same_file = [&](const ExportEntry& other) {
+        return entry.platform == "canvas" && &other != &entry && other.upload == entry.upload;
+      };
+      if (std::ranges::none_of(entries, is_same_file))
+        one.superseded.push_back(entry.path.filename().string());
       continue;
     }
     one.uploads.push_back({entry.file, entry.path});
     one.is_late = one.is_late || entry.is_late;
     if (entry.platform == "blackboard") one.time = time_of_attempt(entry.attempt);
+    one.order = std::max(one.order, entry.platform == "canvas" ? entry.upload : one.time);
     if (one.reply_to.empty() || FileName(entry.file).is_cxx() || entry.file.ends_with(".zip"))
       one.reply_to = reply_for(entry);
   }
@@ -123,6 +134,7 @@ HandedIn plain_entry(const fs::path& path) {
 
 fs::path lock_of_export(const fs::path& scratch) {
   fs::create_directories(scratch);
+  fs::permissions(scratch, fs::perms::owner_all);
   return scratch / "export.lock";
 }
 
@@ -138,11 +150,11 @@ std::string HandedIn::key() const {
   return key_of_entry(platform.empty() ? name : platform + "/" + (id.empty() ? name : id));
 }
 
-std::vector<HandedIn> handed_in(const fs::path& folder, const fs::path& out, bool is_plain) {
+std::vector<HandedIn> handed_in(const fs::path& folder, const fs::path& out, EntryNames names) {
   std::vector<HandedIn> found;
   std::map<std::pair<std::string, std::string>, std::vector<ExportEntry>> students;
-  for (const ExportEntry& entry : read_export_names(entries_handed_in(folder, out))) {
-    if (is_plain || entry.platform.empty())
+  for (const ExportEntry& entry : read_export_names(entries_handed_in(folder, out), names)) {
+    if (entry.platform.empty())
       found.push_back(plain_entry(entry.path));
     else
       students[{entry.platform, entry.id.empty() ? entry.student : entry.id}].push_back(entry);

@@ -5,8 +5,8 @@
 // entry of an ordinary folder.
 //
 // Interface:
-//   handed_in(folder, out, is_plain)   the submissions, sorted by name. The results folder `out` is
-//                                      skipped. With `is_plain`, names are not parsed
+//   handed_in(folder, out, names)      the submissions, sorted by name. The results folder `out` is
+//                                      skipped
 //   UnpackedExport(archive, scratch)   an archive of such a folder, unpacked while the object lives
 //
 // In a platform's export (export_names.hpp), all entries of one student form one submission. The
@@ -18,6 +18,7 @@
 // Thread rule: as os::run_process. A second grader with the same `scratch` waits.
 #pragma once
 
+#include <grader/engine/class/export_names.hpp>
 #include <grader/engine/os/file_lock.hpp>
 #include <grader/engine/submission/archive.hpp>
 
@@ -36,16 +37,13 @@ struct HandedIn {
   bool is_late = false;
   std::vector<std::string> superseded;  // entries that a later upload has replaced
   std::string time;                     // "2026-10-01 09:15:00", if the export has the time
-  // Why the teacher should review the submission, whatever its files contain. For example "draft",
-  // if Moodle's worksheet says so.
-  std::string doubt;
+  std::string order;                    // as in UploadIdentity: that time, or Canvas' file id
+  bool is_draft = false;
+  std::string doubt;  // why the teacher should review it, whatever its files contain
   // The ending that the feedback file's name needs, so that the platform delivers it.
   std::string reply_to;
   std::vector<Upload> typed;  // texts from the platform's editor: they count as written answers
   bool is_typed_late = false;
-  // The version stamp (submission/stamp.hpp). It is set only when a stored copy of an upload is
-  // judged, because that copy no longer has the stamp file.
-  std::string stamp;
 
   [[nodiscard]] std::string key() const;  // an id that stays the same in later exports
 };
@@ -54,7 +52,8 @@ struct HandedIn {
 std::string key_of_entry(const std::string& name);
 
 std::vector<HandedIn> handed_in(const std::filesystem::path& folder,
-                                const std::filesystem::path& out, bool is_plain = false);
+                                const std::filesystem::path& out,
+                                EntryNames names = EntryNames::unknown);
 
 class UnpackedExport {
  public:

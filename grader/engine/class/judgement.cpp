@@ -2,9 +2,12 @@
 // Copyright The Patina Authors
 
 #include <grader/course/text.hpp>
+#include <grader/engine/class/assessment.hpp>
 #include <grader/engine/class/judgement.hpp>
 
 #include <nlohmann/json.hpp>
+
+#include <algorithm>
 
 namespace nlohmann {
 
@@ -23,7 +26,7 @@ struct adl_serializer<std::optional<Value>> {
 namespace grader {
 namespace {
 
-constexpr int judgement_format = 2;  // one more whenever a field below changes
+constexpr int judgement_format = 3;  // one more whenever a field below changes
 
 }  // namespace
 
@@ -49,26 +52,73 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TestResult, id, title, task, visibility, verd
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TaskResult, id, title, is_core, base, own_base, tests)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LabResult, id, title, added_files, tasks)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunResult, mode, sanitize, tree, asked_base, base, seed, labs)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Judgement, submission, tasks, run, hints)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Judgement, tasks, run, hidden_failures)
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Hundredths, count)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TaskScore, id, score, max, was_run)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WrittenFile, name, kind, checksum, text, copy)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Assessment, course, fingerprint, verdicts, files, answers,
+                                   has_version, is_judged, tested, bonus, tasks, review,
+                                   with_other_tests, broken_rules, note, findings, hidden_failures)
+
+std::string stored_form(const Assessment& assessment) {
+  return nlohmann::json(assessment).dump(0, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+std::optional<Assessment> read_assessment(const std::filesystem::path& file) {
+  if (!std::filesystem::exists(file)) return std::nullopt;
+  try {
+    return nlohmann::json::parse(read_text(file)).get<Assessment>();
+  } catch (const nlohmann::json::exception&) {
+    return std::nullopt;
+  }
+}
 
 Judgement read_judgement(const std::filesystem::path& file) {
   if (!std::filesystem::exists(file)) return {};
   try {
     const auto json = nlohmann::json::parse(read_text(file));
     if (json.at("format") != judgement_format) return {};
-    auto judgement = json.at("judgement").get<Judgement>();
-    judgement.hidden_failures = json.value("hidden_failures", judgement.hidden_failures);
-    return judgement;
+    return json.at("judgement").get<Judgement>();
   } catch (const std::exception&) {  // of another version, or spoilt: it is judged again
     return {};
   }
 }
 
 void write_judgement(const std::filesystem::path& file, const Judgement& judgement) {
-  const nlohmann::json json = {{"format", judgement_format},
-                               {"judgement", judgement},
-                               {"hidden_failures", judgement.hidden_failures}};
+  const nlohmann::json json = {{"format", judgement_format}, {"judgement", judgement}};
   write_text(file, json.dump(0, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+}
+
+void keep_tasks(const Fingerprints& asked, Judgement& kept) {
+  std::erase_if(kept.tasks, [&](const auto& task) {
+    return !asked.contains(task.first) || asked.at(task.first) != task.second;
+  });
+  for (LabResult& lab : kept.run.labs)
+    std::erase_if(lab.tasks, [&](const TaskResult& task) { return !kept.tasks.contains(task.id); });
+  std::erase_if(kept.run.labs, [](const LabResult& lab) { return lab.tasks.empty(); });
+  std::erase_if(kept.hidden_failures, [&](const auto& test) {
+    return !kept.tasks.contains(test.first.substr(0, test.first.find('.')));
+  });
+}
+
+void add_tasks(const Fingerprints& asked, RunResult run, Judgement& kept) {
+  for (const LabResult& lab : run.labs)
+    for (const TaskResult& task : lab.tasks)
+      if (std::ranges::count(task.tests, Verdict::grader_error, &TestResult::verdict) == 0)
+        kept.tasks[task.id] = asked.at(task.id);
+  for (const LabResult& lab : kept.run.labs) {
+    const auto same = std::ranges::find(run.labs, lab.id, &LabResult::id);
+    if (same == run.labs.end()) {
+      run.labs.push_back(lab);
+      continue;
+    }
+    same->tasks.insert(same->tasks.end(), lab.tasks.begin(), lab.tasks.end());
+    std::ranges::sort(same->tasks, {}, &TaskResult::id);
+  }
+  std::ranges::sort(run.labs, {}, &LabResult::id);
+  run.base.insert(kept.run.base.begin(), kept.run.base.end());
+  kept.run = std::move(run);
 }
 
 }  // namespace grader

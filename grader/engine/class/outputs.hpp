@@ -5,25 +5,26 @@
 // gradebook's import file, and the learners' reports.
 //
 // Interface:
-//   outputs_of(course, lab, ledger, ..)     generates all these files from the ledger
+//   output_files(course, lab, results, ..)  generates the pages, the table and the reports
 //   save_edits(folder, written, files)      copies to edited/ each file that is about to be
 //                                           replaced or removed, if somebody has changed it
+//   hashes_of(files)                        for ClassSettings::written
 //   replace_outputs(folder, written, files) writes `files`, and removes obsolete outputs
 //
 // Thread rule: one writer per folder.
 #pragma once
 
-#include <grader/engine/class/grade_import.hpp>
-#include <grader/engine/class/ledger.hpp>
+#include <grader/engine/class/class_page.hpp>
 
 namespace grader {
 
-using OutputFiles = std::map<std::string, std::string>;  // texts, by their path in the folder
+using OutputFiles = std::map<std::string, std::string>;   // texts, by their path in the folder
+using OutputHashes = std::map<std::string, std::string>;  // as ClassSettings::written
 
 struct ClassOutputs {
-  OutputFiles files;
-  GradeImport grades;  // points into the ledger
-  std::vector<std::string> absent;
+  GradeImport grades;  // points into the results
+  ClassLists lists;
+  OutputFiles files = {};
 };
 
 struct SavedEdits {
@@ -31,11 +32,12 @@ struct SavedEdits {
   std::vector<std::string> names;
 };
 
-ClassOutputs outputs_of(const Course& course, const Lab& lab, const Ledger& ledger,
-                        const ImportPlan& plan, const std::filesystem::path& scratch);
-SavedEdits save_edits(const std::filesystem::path& folder, Fingerprints written,
+OutputFiles output_files(const Course& course, const Lab& lab, const ClassResults& results,
+                         const ClassLists& lists);
+SavedEdits save_edits(const std::filesystem::path& folder, OutputHashes written,
                       const OutputFiles& files);
-Fingerprints replace_outputs(const std::filesystem::path& folder, const Fingerprints& written,
-                             const OutputFiles& files);
+OutputHashes hashes_of(const OutputFiles& files);
+void replace_outputs(const std::filesystem::path& folder, const OutputHashes& written,
+                     const OutputFiles& files);
 
 }  // namespace grader

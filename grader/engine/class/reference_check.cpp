@@ -4,7 +4,6 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
 #include <grader/course/text.hpp>
-#include <grader/engine/class/dependencies.hpp>
 #include <grader/engine/class/reference_check.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/tally.hpp>
@@ -24,13 +23,13 @@ std::string without_learners_advice(const std::string& message) {
 
 }  // namespace
 
-ReferenceCheck::ReferenceCheck(const Course& course, const Request& request,
-                               const std::filesystem::path& records, JudgeOne judge_one)
+ReferenceCheck::ReferenceCheck(const Course& course, const Request& request, Fingerprints tasks,
+                               const std::filesystem::path& cache, JudgeOne judge_one)
     : course_(course),
       request_(request),
-      file_(records / "reference.txt"),
+      file_(cache / "reference.txt"),
       judge_one_(std::move(judge_one)),
-      tasks_(dependencies(course, request)),
+      tasks_(std::move(tasks)),
       passed_(std::filesystem::exists(file_) ? read_text(file_) : "") {}
 
 std::string ReferenceCheck::line_for(const TestResult& test) const {

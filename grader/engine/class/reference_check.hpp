@@ -7,14 +7,20 @@
 // Interface: check.confirm(run) throws FaultyTest if a test that fails in `run` also fails on the
 // reference. The reference is judged only for tasks that have a failed test, and a pass is cached
 // until the course changes. A course without solutions can't be checked.
-// Thread rule: the same as for judge_class().
+// Thread rule: the same as for judge().
 #pragma once
 
-#include <grader/engine/class/judge_class.hpp>
+#include <grader/course/starters/task_files.hpp>
+#include <grader/engine/judge/engine.hpp>
+#include <grader/engine/submission/submission.hpp>
 
+#include <functional>
 #include <stdexcept>
 
 namespace grader {
+
+// judge_submission(), or in a test what stands for it.
+using JudgeOne = std::function<RunResult(const Request&, const Submission&)>;
 
 class FaultyTest : public std::runtime_error {
  public:
@@ -23,8 +29,8 @@ class FaultyTest : public std::runtime_error {
 
 class ReferenceCheck {
  public:
-  ReferenceCheck(const Course& course, const Request& request, const std::filesystem::path& records,
-                 JudgeOne judge_one);
+  ReferenceCheck(const Course& course, const Request& request, Fingerprints tasks,
+                 const std::filesystem::path& cache, JudgeOne judge_one);
   void confirm(const RunResult& run);
 
  private:

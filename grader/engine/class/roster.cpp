@@ -72,7 +72,7 @@ std::size_t column_of_names(const CsvTable& roster) {
 
 class RosterMatcher {
  public:
-  RosterMatcher(const CsvTable& roster, const ClassRows& rows)
+  RosterMatcher(const CsvTable& roster, const Learners& rows)
       : roster_(roster), rows_(rows), names_(column_of_names(roster)) {
     for (const auto& [key, row] : rows) {
       by_name_[letters_of_name(row.name)].insert(key);
@@ -139,7 +139,7 @@ class RosterMatcher {
   }
 
   const CsvTable& roster_;
-  const ClassRows& rows_;
+  const Learners& rows_;
   const std::size_t names_;  // the column of names; one past the last column if there is none
   std::map<std::string, std::set<std::string>> by_id_;  // maps an id to the keys of its rows
   std::map<std::u32string, std::set<std::string>> by_name_;
@@ -147,7 +147,7 @@ class RosterMatcher {
 
 }  // namespace
 
-Attendance attendance(const CsvTable& roster, const ClassRows& rows) {
+Attendance attendance(const CsvTable& roster, const Learners& rows) {
   constexpr std::size_t columns_tried_max = 8;
   Attendance best;
   if (roster.empty()) return best;

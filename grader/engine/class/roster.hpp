@@ -9,8 +9,8 @@
 // Thread rule: pure.
 #pragma once
 
-#include <grader/engine/class/class_rows.hpp>
 #include <grader/engine/class/csv.hpp>
+#include <grader/engine/class/term.hpp>
 
 namespace grader {
 
@@ -24,6 +24,6 @@ struct Attendance {
   std::vector<std::string> strangers;  // submissions that match no row of the roster
 };
 
-Attendance attendance(const CsvTable& roster, const ClassRows& rows);
+Attendance attendance(const CsvTable& roster, const Learners& rows);
 
 }  // namespace grader

@@ -4,7 +4,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/encoding.hpp>
 #include <grader/course/syntax/pattern.hpp>
-#include <grader/engine/class/ledger.hpp>
+#include <grader/engine/class/class_settings.hpp>
 #include <grader/engine/class/whole_export.hpp>
 #include <grader/engine/submission/file_name.hpp>
 #include <grader/report/printable.hpp>
@@ -48,18 +48,18 @@ std::string without_copy_number(const fs::path& results, const std::string& what
   return found ? (*found)[1] : name;
 }
 
-// Are the stored `rows` and the new `submissions` from the same class? They are if more than half
+// Are the stored `names` and the new `submissions` from the same class? They are if more than half
 // of the smaller group is also in the other group. A learner without an id is matched by name, but
 // only if `is_copy`: the two folders' names differ just by a download's number, such as " (1)".
-bool has_same_learners(const ClassRows& rows, const std::vector<HandedIn>& submissions,
-                       bool is_copy) {
+bool has_same_learners(const std::map<std::string, std::string>& names,
+                       const std::vector<HandedIn>& submissions, bool is_copy) {
   std::size_t shared = 0;
   for (const HandedIn& one : submissions) {
-    const auto row = rows.find(one.key());
-    if (row != rows.end() && row->second.name == one_line(one.name) && (is_copy || !one.id.empty()))
+    const auto name = names.find(one.key());
+    if (name != names.end() && name->second == one_line(one.name) && (is_copy || !one.id.empty()))
       ++shared;
   }
-  return 2 * shared > std::min(rows.size(), submissions.size());
+  return 2 * shared > std::min(names.size(), submissions.size());
 }
 
 // An export that is not all UTF-8 may still have names in UTF-8, which stay. But a pair of bytes in
@@ -85,9 +85,6 @@ void decode_names(std::vector<HandedIn>& submissions, const std::string& encodin
                                         : say("class.encoding-wrong", place, encoding));
     }
     one.name = *name;
-    for (Upload& upload : one.uploads)
-      if (one.uploads.size() == 1)
-        upload.name = decoded_name(upload.name, encoding).value_or(upload.name);
     for (std::string& older : one.superseded) older = decoded_name(older, encoding).value_or(older);
     if (!keys.insert(one.key()).second)
       throw UsageError(say("class.encoding-twice", source, one_line(one.name)));
@@ -119,15 +116,15 @@ fs::path results_beside(fs::path source, const std::string& what) {
 fs::path results_of_assignment(const fs::path& source, const std::string& what, const Lab& lab,
                                const std::vector<HandedIn>& submissions) {
   fs::path own = results_beside(source, what);
-  if (has_ledger(own)) return own;
+  if (has_settings(own)) return own;
   std::set<fs::path> earlier;
   std::error_code unreadable;
   for (const auto& entry : fs::directory_iterator(own.parent_path(), unreadable)) {
     const fs::path& folder = entry.path();
-    if (!folder.string().ends_with("-" + what) || !has_ledger(folder)) continue;
-    if (is_ledger_of_other(folder, lab)) continue;  // "break-raft" also ends in "-raft"
+    if (!folder.string().ends_with("-" + what) || !has_settings(folder)) continue;
+    if (is_folder_of_other(folder, lab)) continue;  // "break-raft" also ends in "-raft"
     const bool is_copy = without_copy_number(folder, what) == without_copy_number(own, what);
-    if (has_same_learners(read_ledger(folder, lab).rows, submissions, is_copy))
+    if (has_same_learners(read_settings(folder, lab).names, submissions, is_copy))
       earlier.insert(folder);
   }
   if (earlier.size() > 1)

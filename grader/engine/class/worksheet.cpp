@@ -7,6 +7,7 @@
 #include <grader/report/printable.hpp>
 
 #include <algorithm>
+
 namespace grader {
 namespace {
 
@@ -67,11 +68,11 @@ CsvTable read_worksheet(const std::filesystem::path& file, const std::string& co
   return table;
 }
 
-std::string worksheet_comment(const ClassRow& row) {
-  return markup_of(one_line(say("class.comment", row.grade(), row.max, row.decision.remark)));
+std::string worksheet_comment(const ClassRow& row, Hundredths max) {
+  return markup_of(one_line(say("class.comment", row.points(), max.text(), row.grade.remark)));
 }
 
-Worksheet::Worksheet(const CsvTable& table, const std::string& column, const ClassRows& learners)
+Worksheet::Worksheet(const CsvTable& table, const std::string& column, const Learners& learners)
     : table_(table), learners_(learners), grade_(column_in(table.front(), column)) {
   for (std::size_t line = 1; line < table.size(); ++line) {
     const std::string number = number_at_end(table[line].front());
@@ -100,13 +101,13 @@ std::string Worksheet::label(std::size_t line) const {
 }
 
 // Before 4.1, Moodle exported a folder "Group-Full Name" for each member.
-bool Worksheet::has_name_of(std::size_t line, const ClassRow& row) const {
+bool Worksheet::has_name_of(std::size_t line, const Learner& row) const {
   const std::string name = as_moodle_folder(row.name);
   return grade_ < 2 || table_[line][0].starts_with(name.substr(name.rfind('-') + 1)) ||
          has(name, as_moodle_folder(table_[line][1]));
 }
 
-std::vector<std::size_t> Worksheet::lines_for(const ClassRow& row) const {
+std::vector<std::size_t> Worksheet::lines_for(const Learner& row) const {
   if (row.platform != "moodle") return {};
   if (has_groups_) {
     const auto group = groups_.find(as_moodle_folder(row.name));
@@ -120,13 +121,18 @@ std::vector<std::size_t> Worksheet::lines_for(const ClassRow& row) const {
   return {line};
 }
 
-void Worksheet::mark(HandedIn& submission) const {
-  for (const std::size_t line : lines_for(identity_of(submission))) {
+// Only the English words for a status are known, so in another language the teacher has to look.
+bool Worksheet::mark(const Learner& learner, HandedIn& submission) const {
+  const bool is_english = table_.front().front() == "Identifier" && !cell(0, "Status").empty();
+  if (!is_english) submission.doubt = "status";
+  bool is_listed = false;
+  for (const std::size_t line : lines_for(learner)) {
     const std::string status = cell(line, "Status");
     if (has(status, " late")) submission.is_late = true;
-    if (status.starts_with("Draft")) submission.doubt = "draft";
-    if (status.starts_with("No submission")) submission.doubt = "unlisted";
+    if (status.starts_with("Draft")) submission.is_draft = true;
+    is_listed = is_listed || !status.starts_with("No submission");
   }
+  return is_listed;
 }
 
 std::vector<std::string> Worksheet::absent() const {
@@ -140,13 +146,12 @@ std::vector<std::string> Worksheet::absent() const {
 }
 
 // The maximum is in the column after the grade. Moodle silently skips a grade above that maximum.
-void Worksheet::compare_maxima(const ClassRow& row, GradeImport& result) const {
+void Worksheet::compare_maxima(Hundredths max, std::vector<std::string>& notes) const {
   if (table_.size() < 2 || grade_ + 1 == table_.front().size()) return;
-  const std::string max = points_in(table_[1][grade_ + 1]);
-  if (max.empty() || row.max.empty() || max == row.max) return;
-  if (std::stod(max) < std::stod(row.max))
-    throw UsageError(say("class.worksheet-max-low", max, row.max));
-  result.notes.push_back(say("class.worksheet-max-high", max, row.max));
+  const std::optional<Hundredths> there = hundredths_in(table_[1][grade_ + 1]);
+  if (!there || there == max) return;
+  if (there < max) throw UsageError(say("class.worksheet-max-low", there->text(), max.text()));
+  notes.push_back(say("class.worksheet-max-high", there->text(), max.text()));
 }
 
 // Returns why Moodle would skip this line, or "" if Moodle accepts it. In every language, the
@@ -161,54 +166,44 @@ std::string Worksheet::why_skipped(std::size_t line, const ClassRow& row) const 
   const bool has_scale =
       has(cells[grade_ + 1], "\n") && table_[1][grade_ + 1] == table_.back()[grade_ + 1];
   if (has_scale || !cell(line, "Scale").empty())
-    return say("class.out-scale", label(line), row.grade());
+    return say("class.out-scale", label(line), row.points());
   for (const std::string& word :
        {cell(line, "Grade can be changed"), cells[grade_ + 2], cells[grade_ + 3]})
     if (has("|no|nein|non|nee|nej|nei|nie|ne|não|Нет|否|いいえ|아니오|",
             "|" + in_lower_case(word) + "|"))
-      return say("class.out-locked", label(line), row.grade());
+      return say("class.out-locked", label(line), row.points());
   return "";
 }
 
-bool Worksheet::fill_line(std::size_t line, const ClassRow& row, CsvTable& filled,
-                          GradeImport& result) const {
+bool Worksheet::fill_line(const ClassResults& results, std::size_t line, const ClassRow& row,
+                          CsvTable& filled, GradeImport& result) const {
   if (const std::string why = why_skipped(line, row); !why.empty()) {
-    result.left_out.push_back(why);
+    result.left_out.emplace_back(&row, why);
     return false;
   }
   CsvRow cells = table_[line];
-  const std::string old = one_line(cells[grade_]);
-  if (!old.empty() && old != "-" && points_in(old) != row.grade() &&
-      !row.exported.contains(points_in(old))) {
-    if (!row.decision.settles()) {
-      result.left_out.push_back(say("class.out-graded", label(line), old, row.grade()));
-      return false;
-    }
-    result.notes.push_back(say("class.worksheet-replaced", label(line), old, row.grade()));
-  }
+  if (!may_replace_grade(results, row, label(line), cells[grade_], result)) return false;
   if (!has_groups_ && !has_name_of(line, row))
     result.notes.push_back(say("class.worksheet-other-name", row.label(), label(line)));
-  cells[grade_] = row.grade();
+  cells[grade_] = row.points();
+  const std::set<std::string> ours = results.log.comments_of(row.key);
   const std::size_t comment = column_in(table_.front(), "Feedback comments");
-  if (comment < cells.size() && (cells[comment].empty() || row.exported.contains(cells[comment]) ||
-                                 row.exported.contains(cells[comment] + " ")))
-    cells[comment] = worksheet_comment(row);
+  if (comment < cells.size() && (cells[comment].empty() || ours.contains(cells[comment]) ||
+                                 ours.contains(cells[comment] + " ")))
+    cells[comment] = worksheet_comment(row, results.term.scale.max());
   filled.push_back(std::move(cells));
   return true;
 }
 
-void Worksheet::fill(const GradedRows& rows, GradeImport& result) const {
-  if (!rows.empty()) compare_maxima(*rows.front(), result);
-  if (table_.front().front() != "Identifier" || cell(0, "Status").empty())
-    result.notes.push_back(say("class.worksheet-no-status"));
+void Worksheet::fill(const ClassResults& results, const GradedRows& rows,
+                     GradeImport& result) const {
   CsvTable filled(1, table_.front());
   for (const ClassRow* row : rows) {
     const std::vector<std::size_t> lines = lines_for(*row);
-    if (lines.empty()) result.left_out.push_back(say("class.out-worksheet", row->label()));
-    bool is_whole = !lines.empty();
+    std::size_t count = 0;
     for (const std::size_t line : lines)
-      is_whole = fill_line(line, *row, filled, result) && is_whole;
-    if (is_whole) result.rows.push_back(row);
+      count += fill_line(results, line, *row, filled, result) ? 1 : 0;
+    if (count > 0) (count == lines.size() ? result.rows : result.partly).push_back(row);
   }
   result.grades = filled.size() - 1;
   result.text = csv_of(filled);

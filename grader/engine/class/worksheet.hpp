@@ -8,40 +8,42 @@
 // Interface:
 //   Worksheet(table, column, learners)   REQUIRES: the table has the grade's column
 //   read_worksheet(file, column, ..)     the table, normalised to the spelling that Moodle imports
-//   mark(submission)                     marks it as late or as a draft (English worksheets only)
+//   mark(learner, submission)            marks it as late or as a draft. Returns false if the
+//                                        worksheet does not know of this submission
 //   absent()                             the participants who have no submission
-//   fill(rows, result)                   writes these rows' lines, with grades and comments
+//   compare_maxima(max, notes)           a UsageError if Moodle would skip the highest grades
+//   fill(results, rows, result)          writes these rows' lines, with grades and comments
 //
-// Invariants: a group's number is never mistaken for a participant's. A grade that the grader did
-// not write is replaced only if the teacher decides so. A comment that the grader did not write is
-// never replaced.
+// Invariants: a group's number is never mistaken for a participant's. A grade or a comment that the
+// log does not have is never replaced.
 // Thread rule: pure.
 #pragma once
 
 #include <grader/engine/class/grade_import.hpp>
+#include <grader/engine/class/handed_in.hpp>
 
 namespace grader {
 
 class Worksheet {
  public:
-  Worksheet(const CsvTable& table, const std::string& column, const ClassRows& learners);
+  Worksheet(const CsvTable& table, const std::string& column, const Learners& learners);
 
-  void mark(HandedIn& submission) const;
+  bool mark(const Learner& learner, HandedIn& submission) const;
   [[nodiscard]] std::vector<std::string> absent() const;
-  void fill(const GradedRows& rows, GradeImport& result) const;
+  void compare_maxima(Hundredths max, std::vector<std::string>& notes) const;
+  void fill(const ClassResults& results, const GradedRows& rows, GradeImport& result) const;
 
  private:
   [[nodiscard]] std::string cell(std::size_t line, const char* heading) const;
   [[nodiscard]] std::string label(std::size_t line) const;
-  [[nodiscard]] bool has_name_of(std::size_t line, const ClassRow& row) const;
-  [[nodiscard]] std::vector<std::size_t> lines_for(const ClassRow& row) const;
+  [[nodiscard]] bool has_name_of(std::size_t line, const Learner& row) const;
+  [[nodiscard]] std::vector<std::size_t> lines_for(const Learner& row) const;
   [[nodiscard]] std::string why_skipped(std::size_t line, const ClassRow& row) const;
-  void compare_maxima(const ClassRow& row, GradeImport& result) const;
-  bool fill_line(std::size_t line, const ClassRow& row, CsvTable& filled,
-                 GradeImport& result) const;
+  bool fill_line(const ClassResults& results, std::size_t line, const ClassRow& row,
+                 CsvTable& filled, GradeImport& result) const;
 
   const CsvTable& table_;
-  const ClassRows& learners_;
+  const Learners& learners_;
   std::size_t grade_;
   std::multimap<std::string, std::size_t> participants_;  // maps a participant's number to a line
   // The lines of each group, keyed by the group's folder name in the export, then by its real name.
@@ -51,6 +53,6 @@ class Worksheet {
 
 CsvTable read_worksheet(const std::filesystem::path& file, const std::string& column,
                         const std::string& encoding);
-std::string worksheet_comment(const ClassRow& row);
+std::string worksheet_comment(const ClassRow& row, Hundredths max);
 
 }  // namespace grader

@@ -38,11 +38,6 @@ std::int64_t ms_since(Clock::time_point start) {
   return std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - start).count();
 }
 
-bool is_judged_here(const Test& test, Sanitize sanitize) {
-  const auto& modes = test.modes;
-  return modes.empty() || std::find(modes.begin(), modes.end(), to_string(sanitize)) != modes.end();
-}
-
 std::string why_skipped(const Test& test, Sanitize sanitize) {
   const auto& modes = test.modes;
   const bool is_plain =
@@ -243,6 +238,11 @@ RunResult refuse_all(const Course& course, const Request& request) {
 }
 
 }  // namespace
+
+bool is_judged_here(const Test& test, Sanitize sanitize) {
+  const auto& modes = test.modes;
+  return modes.empty() || std::find(modes.begin(), modes.end(), to_string(sanitize)) != modes.end();
+}
 
 RunResult judge(const Course& course, const Request& request, const Progress& progress) {
   const InEnglish stored;

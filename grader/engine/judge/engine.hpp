@@ -21,4 +21,7 @@ namespace grader {
 RunResult judge(const Course& course, const Request& request, const Progress& progress);
 void build_ahead(const Course& course, const Request& request);
 
+// Does the test run in this mode? One that needs another mode is SKIPPED.
+bool is_judged_here(const Test& test, Sanitize sanitize);
+
 }  // namespace grader

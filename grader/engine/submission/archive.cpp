@@ -151,7 +151,7 @@ class UploadReader {
       const std::string inside = at->path().lexically_relative(folder).generic_string();
       const std::string name = prefix + inside;
       if (fs::is_directory(status)) {
-        if (is_unread(inside) || is_unread(inside + "/")) at.disable_recursion_pending();
+        if (is_unread_folder(inside)) at.disable_recursion_pending();
       } else if (!fs::is_regular_file(status)) {
         add({name, fs::is_symlink(status) ? Entry::Kind::link : Entry::Kind::other, ""});
       } else if (is_archive_name(name) && is_wanted_(name)) {
@@ -203,6 +203,8 @@ class UploadReader {
 };
 
 }  // namespace
+
+bool is_unread_folder(const std::string& name) { return is_unread(name) || is_unread(name + "/"); }
 
 bool is_archive_name(std::string_view name) {
   return has(" zip tar gz tgz xz txz bz2 tbz2 zst 7z rar ", " " + FileName(name).ending + " ");

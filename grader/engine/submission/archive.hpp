@@ -8,6 +8,7 @@
 //                                         entries of "a.zip" inside them are named "a.zip/.."
 //   entries_of_tar(bytes, is_wanted)      the entries of a plain tar; archives in it stay packed
 //   is_archive_name(name)                 "lab1.zip", "lab1.tar-1.gz"
+//   is_unread_folder(name)                is it, or all that is in it, among unread_folders?
 //   RefusedError                          it is not taken in, and why: for whoever handed it in
 //
 // No entry is unpacked to a disk under its name, and no link inside an upload is followed. An
@@ -66,5 +67,6 @@ using IsWanted = std::function<bool(std::string_view name)>;
 std::vector<Entry> read_uploads(const std::vector<Upload>& uploads, const IsWanted& is_wanted);
 std::vector<Entry> entries_of_tar(std::string_view bytes, const IsWanted& is_wanted);
 bool is_archive_name(std::string_view name);
+bool is_unread_folder(const std::string& name);
 
 }  // namespace grader

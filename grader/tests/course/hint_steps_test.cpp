@@ -28,8 +28,7 @@ std::string findings_with_mark(const std::string& from, const std::string& to,
                   "\"own.twice\"},\n    {\"id\": \"1a.h01\"");
   fixture.replace(of_lab, R"("rules": [)",
                   R"("rules": [{"id": "own.twice", "sentence": "Twice.", "source": "The book"},)");
-  fixture.replace(of_lab, R"(1, "flavour": "compile")",
-                  weight_of_02 + R"(, "flavour": "compile")");
+  fixture.replace(of_lab, R"(1, "flavour": "compile")", weight_of_02 + R"(, "flavour": "compile")");
   fixture.folder.write(marked_hints_file, marked_hints);
   fixture.replace(marked_hints_file, from, to);
   std::string text;

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright The Patina Authors
+
+#include <grader/course/catalogue.hpp>
+#include <grader/engine/class/next_steps.hpp>
+#include <grader/report/printable.hpp>
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace grader {
+namespace {
+
+std::string rows_text(const std::set<SheetRow>& rows) {
+  std::vector<std::string> texts;
+  for (const SheetRow& row : rows) texts.push_back(row.text());
+  return fmt::format("{}", fmt::join(texts, say("class.and")));
+}
+
+// With a space before it. Empty if the learner has never had a grade.
+std::string earlier_grade(const ClassResults& results, const ClassRow& row) {
+  const std::string exported = results.log.last(Logged::exported, row.key);
+  if (!exported.empty()) return " " + say("class.platform-may-show", exported);
+  const std::string last = results.log.last(Logged::grade, row.key);
+  return last.empty() || !row.waits() ? "" : " " + say("class.last-grade", last);
+}
+
+// "decisions-2.csv, row 2 (in this download, late, tests 30)"
+std::string upload_words(const ClassResults& results, const TermUpload& upload, bool has_others) {
+  std::vector<std::string> facts;
+  if (has_others)
+    facts.push_back(say(upload.is_in_download ? "class.is-present" : "class.is-not-present"));
+  if (upload.is_late) facts.push_back(say("class.review-late"));
+  if (!upload.review.empty()) facts.push_back(say("class.review-" + upload.review));
+  if (upload.tested && results.term.scale.tests > Hundredths())
+    facts.push_back(say("class.from-tests", upload.tested->text()));
+  const UploadEntries& typed = entries_of(results.entries.uploads, upload.stamp);
+  for (const auto& [score, rows] : typed.score) facts.push_back("score " + score.text());
+  for (const auto& [adjust, rows] : typed.adjust) facts.push_back("adjust " + adjust.text());
+  const std::string place = row_to_fill(results.entries, upload.stamp, "decision").text();
+  return facts.empty() ? place : fmt::format("{} ({})", place, fmt::join(facts, ", "));
+}
+
+std::string missing_points(const ClassResults& results, const ClassRow& row) {
+  std::map<SheetRow, std::vector<std::string>> files;
+  for (std::size_t part = 0; part < row.grade.parts.size(); ++part) {
+    const std::string& file = results.term.scale.parts[part].file;
+    if (!row.grade.parts[part])
+      files[row_to_fill(results.entries, row.grade.upload, file)].push_back(file);
+  }
+  std::vector<std::string> cells;
+  for (const auto& [place, names] : files)
+    cells.push_back(fmt::format("{} ({})", place.text(), fmt::join(names, ", ")));
+  return fmt::format("{}", fmt::join(cells, "; "));
+}
+
+std::string what_waits(const ClassResults& results, const ClassRow& row) {
+  const Grade& grade = row.grade;
+  if (grade.waiting == Waiting::written_points) return missing_points(results, row);
+  std::vector<std::string> parts;
+  for (const auto& [value, rows] : grade.conflict)
+    parts.push_back(say("class.value-in", grade.conflict_column, value, rows_text(rows)));
+  if (parts.empty()) {
+    const bool names_others =
+        grade.waiting == Waiting::which_upload || grade.waiting == Waiting::earlier_entry;
+    parts.push_back(upload_words(results, row.upload, names_others));
+    for (const std::string& stamp : names_others ? grade.others : std::vector<std::string>())
+      parts.push_back(upload_words(results, results.upload(row, stamp), true));
+  }
+  return fmt::format("{}", fmt::join(parts, "; "));
+}
+
+void add_list(StepLists& lists, const char* heading, std::vector<ListedStep> steps) {
+  if (!steps.empty()) lists.push_back({say(heading, steps.size()), std::move(steps)});
+}
+
+std::vector<ListedStep> left_out_steps(
+    const ClassResults& results,
+    const std::vector<std::pair<const ClassRow*, std::string>>& sentences, bool tells_earlier) {
+  std::vector<ListedStep> steps;
+  for (const auto& [row, sentence] : sentences)
+    steps.push_back({sentence + (tells_earlier ? earlier_grade(results, *row) : ""),
+                     report_address("reports/", *row)});
+  return steps;
+}
+
+// Returns the id of the sentence that says why the cell does not count, or null if it counts.
+const char* why_uncounted(const ClassResults& results, const ClassRow& row,
+                          const FilledCell& cell) {
+  const Waiting waiting = row.grade.waiting;
+  if (cell.column == "decision" || waiting == Waiting::conflict || waiting == Waiting::which_upload)
+    return nullptr;
+  if (waiting == Waiting::all_ignored) return "class.uncounted-upload";
+  const std::vector<ScalePart>& parts = results.term.scale.parts;
+  const auto part = static_cast<std::size_t>(
+      std::ranges::find(parts, cell.column, &ScalePart::file) - parts.begin());
+  if (part == parts.size())
+    return cell.subject == row.grade.upload ? nullptr : "class.uncounted-upload";
+  if (results.upload(row, cell.subject).answers[part] != row.upload.answers[part])
+    return "class.uncounted-answer";
+  return row.grade.score ? "class.uncounted-score" : nullptr;
+}
+
+std::vector<ListedStep> uncounted_entries(const ClassResults& results) {
+  constexpr std::size_t text_bytes_max = 40;
+  std::multimap<std::string, const FilledCell*> cells;
+  for (const FilledCell& cell : results.entries.cells) cells.emplace(cell.learner, &cell);
+  std::vector<ListedStep> steps;
+  for (const std::string& sentence : results.entries.unread) steps.push_back({sentence});
+  for (const ClassRow& row : results.rows) {
+    for (auto [at, end] = cells.equal_range(row.key); at != end; ++at) {
+      const FilledCell& cell = *at->second;
+      const char* const why = why_uncounted(results, row, cell);
+      if (why == nullptr) continue;
+      steps.push_back(
+          {say(why, row.label(), cell.column, cut_bytes(one_line(cell.text), text_bytes_max),
+               cell.place.text(), row_to_fill(results.entries, row.grade.upload, "score").text())});
+    }
+  }
+  return steps;
+}
+
+}  // namespace
+
+StepLists steps_to_take(const ClassResults& results, const GradeImport& grades) {
+  StepLists lists;
+  for (const auto& [waiting, heading] : std::initializer_list<std::pair<Waiting, const char*>>{
+           {Waiting::grader_failed, "class.do-fault"},
+           {Waiting::conflict, "class.do-conflict"},
+           {Waiting::which_upload, "class.do-choose"},
+           {Waiting::earlier_entry, "class.do-new-upload"},
+           {Waiting::late, "class.do-late"},
+           {Waiting::review, "class.do-review"},
+           {Waiting::written_points, "class.do-points"}}) {
+    const bool is_reading = waiting == Waiting::written_points;
+    std::vector<ListedStep> steps;
+    std::set<std::string> corrected;
+    for (const ClassRow& row : results.rows) {
+      if (row.grade.waiting != waiting || !row.is_in_download) continue;
+      const std::string earlier = earlier_grade(results, row);
+      steps.push_back(
+          {fmt::format("{}: {}.{}", row.label(), what_waits(results, row), earlier),
+           is_reading ? "answers.html#" + row.grade.upload : report_address("reports/", row),
+           is_reading && earlier.empty()});
+      if (row.reason() == "other-tests")
+        std::ranges::copy(row.assessment->with_other_tests,
+                          std::inserter(corrected, corrected.end()));
+    }
+    add_list(lists, heading, std::move(steps));
+    if (!corrected.empty())
+      lists.back().heading += " " + say("class.do-other-tests", fmt::join(corrected, ", "));
+  }
+  add_list(lists, "class.do-graded-there", left_out_steps(results, grades.graded_there, false));
+  add_list(lists, "class.do-left-out", left_out_steps(results, grades.left_out, true));
+  return lists;
+}
+
+StepLists things_to_know(const ClassResults& results, const std::vector<std::string>& absent) {
+  std::vector<ListedStep> missing;
+  std::vector<ListedStep> ignored;
+  for (const ClassRow& row : results.rows) {
+    const std::string link = report_address("reports/", row);
+    if (!row.is_in_download) {
+      const std::string state =
+          row.waits() ? say("class.no-grade", row.reason_words(), what_waits(results, row))
+                      : say("class.has-grade", row.points());
+      missing.push_back({row.label() + ": " + state + earlier_grade(results, row), link});
+    }
+    for (const TermUpload& upload : results.term.uploads.at(row.key)) {
+      if (!upload.is_in_download || !entries_of(results.entries.uploads, upload.stamp).is_ignored())
+        continue;
+      const std::string place = row_to_fill(results.entries, upload.stamp, "decision").text();
+      const bool is_all = row.grade.waiting == Waiting::all_ignored;
+      ignored.push_back(
+          {say(is_all ? "class.ignored-all" : "class.ignored-one", row.label(), place) +
+               (is_all ? earlier_grade(results, row) : ""),
+           link});
+    }
+  }
+  std::vector<ListedStep> rulings;
+  for (const auto& [test, rows] : results.rulings.dropped)
+    rulings.push_back({say("class.ruling-drop", test, rows_text(rows))});
+  for (const auto& [task, rows] : results.rulings.accepted)
+    rulings.push_back({say("class.ruling-accept", task, rows_text(rows))});
+  std::vector<ListedStep> without_upload;
+  for (const std::string& name : absent) without_upload.push_back({name});
+  StepLists lists;
+  add_list(lists, "class.know-rulings", std::move(rulings));
+  add_list(lists, "class.absent-count", std::move(without_upload));
+  add_list(lists, "class.know-missing", std::move(missing));
+  add_list(lists, "class.know-ignored", std::move(ignored));
+  add_list(lists, "class.know-uncounted", uncounted_entries(results));
+  return lists;
+}
+
+}  // namespace grader
