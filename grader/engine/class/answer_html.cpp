@@ -81,7 +81,7 @@ class AnswerWriter {
   // Files that were uploaded one by one have lost their folders, so a text finds a picture by its
   // file name. Only if two pictures share that name does the folder count too.
   [[nodiscard]] std::string short_name(const WrittenFile& file) const {
-    const std::string name = FileName(file.name).whole;
+    std::string name = FileName(file.name).whole;
     const auto is_namesake = [&](const WrittenFile& other) {
       return other.name != file.name && ("/" + other.name).ends_with("/" + name);
     };
