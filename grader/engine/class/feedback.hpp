@@ -8,7 +8,7 @@
 //   learner_report(row, scale)          the learner's name, grade and remark, then the findings
 //   feedback_zip(rows, scale, cache)    a zip with the report of each row that has a `reply_to`,
 //                                       named so that Canvas and Moodle deliver it
-//                                       (docs/decisions/0061)
+//                                       (docs/decisions/0049)
 //
 // Invariant: the same rows give the same bytes.
 // Thread rule: pure, except that feedback_zip() owns the folder `cache`.
