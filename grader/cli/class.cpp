@@ -56,9 +56,12 @@ ClassProgress judging_lines() {
              std::size_t all) mutable {
     clear_progress();
     const std::string review = found.tested ? found.review : "grader-error";
-    fmt::print("{}\n", review.empty() ? say("class.judged", done, all, learner.label(), found.tested->text())
-                                      : say("class.judged-review", done, all, learner.label(), say("class.review-" + review)));
-    const auto spent = std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - start);
+    fmt::print("{}\n", review.empty()
+                           ? say("class.judged", done, all, learner.label(), found.tested->text())
+                           : say("class.judged-review", done, all, learner.label(),
+                                 say("class.review-" + review)));
+    const auto spent =
+        std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - start);
     const std::string estimate = time_left(spent, ++judged, all - done);
     if (!estimate.empty()) fmt::print("{}\n", estimate);
     std::fflush(stdout);
@@ -75,7 +78,8 @@ void grade_and_tell(Context& context, const ClassOptions& options, const Lab& la
   const ClassPlan plan{course, options.request, course.syllabus.named(options.term.what),
                        options.term.encoding, judge_one};
   try {
-    const ClassOutcome outcome = grade_class(out, plan, lab, options.term, std::move(submissions), judging_lines());
+    const ClassOutcome outcome =
+        grade_class(out, plan, lab, options.term, std::move(submissions), judging_lines());
     clear_progress();
     fmt::print("{}", outcome.summary);
     if (outcome.state == ClassState::needs_approval) context.exit_code = exit_failed;
@@ -90,7 +94,8 @@ void grade_and_tell(Context& context, const ClassOptions& options, const Lab& la
   }
 }
 
-std::vector<HandedIn> read_download(const ClassOptions& options, const std::filesystem::path& folder,
+std::vector<HandedIn> read_download(const ClassOptions& options,
+                                    const std::filesystem::path& folder,
                                     const std::filesystem::path& out, bool is_canvas) {
   EntryNames names = is_canvas ? EntryNames::canvas : EntryNames::unknown;
   if (options.is_plain) names = EntryNames::plain;

@@ -30,6 +30,13 @@ fs::path lock_of_results(const fs::path& records) {
   return records / "results.lock";
 }
 
+std::string first_labels(std::vector<std::string> labels) {
+  constexpr std::size_t labels_max = 20;
+  const bool is_cut = labels.size() > labels_max;
+  labels.resize(std::min(labels.size(), labels_max));
+  return fmt::format("{}{}", fmt::join(labels, "; "), is_cut ? "; ..." : "");
+}
+
 ClassState state_of(const ClassResults& results, bool needs_approval) {
   for (const ClassRow& row : results.rows) {
     const Waiting waiting = row.grade.waiting;
@@ -224,9 +231,8 @@ class ClassRun {
         unreadable.push_back(row.label());
     }
     if (!unversioned.empty())
-      notes_.push_back(
-          say("class.unknown-version", unversioned.size(), fmt::join(unversioned, "; ")));
-    if (!unreadable.empty()) notes_.push_back(say("class.not-utf8", fmt::join(unreadable, "; ")));
+      notes_.push_back(say("class.unknown-version", unversioned.size(), first_labels(unversioned)));
+    if (!unreadable.empty()) notes_.push_back(say("class.not-utf8", first_labels(unreadable)));
   }
 
   const fs::path folder_;
@@ -254,7 +260,7 @@ ClassOutcome grade_class(const fs::path& folder, ClassPlan plan, const Lab& lab,
     const FileMask usual(private_files.before());
     return judge_one(request, one);
   };
-  if (has_settings(folder)) make_results_private(folder);
+  if (fs::is_directory(folder)) make_results_private(folder, options.what);
   return ClassRun(folder, plan, lab, options, tell).run(std::move(submissions));
 }
 

@@ -11,8 +11,8 @@
 // grades all learners, and writes the outputs. It throws a UsageError or a FaultyTest before it has
 // changed any output.
 //
-// Invariants: no sheet and no stored upload is changed. Each file is whole or as it was, and after a
-// stop the same command completes the rest. Only the owner can read what the run writes.
+// Invariants: no sheet and no stored upload is changed. Each file is whole or as it was, and after
+// a stop the same command completes the rest. Only the owner can read what the run writes.
 // Thread rule: as judge(); a second grader with the same folder waits.
 #pragma once
 

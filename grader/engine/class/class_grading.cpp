@@ -20,7 +20,7 @@ ClassGrading::ClassGrading(const ClassPlan& plan, const Lab& lab, const UploadSt
       records_(std::move(records)),
       tell_(std::move(tell)) {}
 
-// A name may change, so the download's counts, or else that of the latest upload.
+// A name may change, so the download's counts. Failing that, the latest upload's does.
 Learners ClassGrading::learners() const {
   std::multimap<std::pair<bool, std::string>, const Learner*> oldest_first;
   for (const auto& [stamp, upload] : store_.all())

@@ -19,7 +19,7 @@ struct ClassLists {
 
 std::string class_page(const Course& course, const Lab& lab, const ClassResults& results,
                        const ClassLists& lists);
-// "Ada (101): grade 38 -> 34 (tests 30, why.md 4)"
+// "Ada (101): 30 -> 27 (tests 30, adjust -10%)"
 std::string log_sentence(const LogLine& line, const Learners& learners);
 
 }  // namespace grader

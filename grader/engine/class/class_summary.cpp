@@ -51,10 +51,13 @@ std::string changes_part(const RunReport& report, const std::filesystem::path& f
 // of the same worksheet does.
 std::vector<ListedStep> skipped_by_moodle(const RunReport& report) {
   const std::vector<LogLine>& lines = report.results.log.lines();
+  if (report.platform != "moodle") return {};
+  const Learners& learners = report.results.term.learners;
   std::set<std::string> labels;
   for (std::size_t i = report.lines_at_worksheet; i < lines.size(); ++i)
-    if (lines[i].kind == Logged::comment && !lines[i].from.empty())
-      labels.insert(report.results.term.learners.at(lines[i].learner).label());
+    if (lines[i].kind == Logged::comment && !lines[i].from.empty() &&
+        learners.contains(lines[i].learner))
+      labels.insert(learners.at(lines[i].learner).label());
   std::vector<ListedStep> steps;
   for (const std::string& label : labels) steps.push_back({label, "", true});
   return steps;

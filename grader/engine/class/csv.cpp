@@ -78,7 +78,7 @@ std::string csv_of(const CsvTable& table) {
   return text;
 }
 
-CsvTable read_csv(std::string_view text, char separator) {
+CsvTable read_csv(std::string_view text, char separator, bool keeps_empty_lines) {
   std::vector<CsvRow> rows(1, CsvRow(1));
   bool is_quoted = false;
   char before = 0;
@@ -89,13 +89,14 @@ CsvTable read_csv(std::string_view text, char separator) {
     } else if (c == separator && !is_quoted) {
       rows.back().emplace_back();
     } else if ((c == '\n' || c == '\r') && !is_quoted) {
-      rows.emplace_back(1);
+      if (c == '\r' || before != '\r') rows.emplace_back(1);
     } else {
       rows.back().back() += c;
     }
     before = c;
   }
-  std::erase(rows, CsvRow(1));
+  while (!rows.empty() && rows.back() == CsvRow(1)) rows.pop_back();
+  if (!keeps_empty_lines) std::erase(rows, CsvRow(1));
   return rows;
 }
 
@@ -106,7 +107,7 @@ CsvTable read_table(const std::filesystem::path& file, const std::string& encodi
     throw UsageError(too_large);
   std::string text = text_of_sheet(file, encoding);
   if (text.starts_with("sep=")) text.erase(0, text.find('\n') + 1);  // a hint for Excel
-  CsvTable table = read_csv(text, separator_of(text, headings));
+  CsvTable table = read_csv(text, separator_of(text, headings), titles != nullptr);
   if (table.empty() || std::count(text.begin(), text.end(), '"') % 2 != 0)
     throw UsageError(say("class.no-csv", file.string()));
   const std::size_t above = heading_row(table, headings).second;

@@ -12,7 +12,8 @@
 //                      the rows of a file saved by any spreadsheet: with commas, semicolons or
 //                      tabs. `encoding` applies only if the file has no byte order mark and is not
 //                      UTF-8. Short rows are padded. The heading row is the row that contains the
-//                      most names from `headings`. Any rows above it are moved to `titles`
+//                      most names from `headings`. Any rows above it are moved to `titles`. With
+//                      `titles`, empty lines stay, so that rows have a spreadsheet's numbers
 //   column_in(head, heading)
 //                      the heading's index, ignoring case and outer spaces; head.size() if absent
 //
@@ -35,7 +36,7 @@ std::string csv_quoted(const std::string& text);
 std::string csv_text(const std::string& text);
 std::string csv_line(const CsvRow& cells);
 std::string csv_of(const CsvTable& table);  // with the BOM, and all cells quoted
-CsvTable read_csv(std::string_view text, char separator = ',');
+CsvTable read_csv(std::string_view text, char separator = ',', bool keeps_empty_lines = false);
 CsvTable read_table(const std::filesystem::path& file, const std::string& encoding,
                     const CsvRow& headings = {}, CsvTable* titles = nullptr);
 std::size_t column_in(const CsvRow& head, const std::string& heading);

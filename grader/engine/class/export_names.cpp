@@ -58,10 +58,10 @@ std::optional<ExportEntry> read_canvas_name(ExportEntry entry) {
   return entry;
 }
 
-// An ordinary name such as "ada_2026_10_lab.zip" also matches Canvas' pattern. In a real export, all
-// entries with one user id have the same student's name, and no two have the same file id. But a
-// student's name may change between two downloads that are unpacked into one folder. So entries that
-// break this rule are accepted too, if most entries keep it or the teacher has named Canvas.
+// An ordinary name such as "ada_2026_10_lab.zip" also matches Canvas' pattern. In a real export,
+// all entries with one user id have the same student's name, and no two have the same file id. But
+// a student's name may change between two downloads that are unpacked into one folder. So entries
+// that break this rule are accepted too, if most entries keep it or the teacher has named Canvas.
 void read_canvas_names(std::vector<ExportEntry>& entries, bool is_canvas) {
   std::map<ExportEntry*, ExportEntry> read;
   std::map<std::string, std::set<std::string>> names;              // by id

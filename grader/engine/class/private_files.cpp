@@ -25,15 +25,16 @@ void close_to_others(const fs::path& path) {
 
 }  // namespace
 
-void make_results_private(const fs::path& folder) {
+void make_results_private(const fs::path& folder, const std::string& what) {
   bool has_other_files = false;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
+  std::error_code unreadable;
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder, unreadable)) {
     if (is_entry_of_results(entry.path().filename().string()))
       close_to_others(entry.path());
     else
       has_other_files = true;
   }
-  if (!has_other_files) close_to_others(folder);
+  if (!has_other_files || folder.string().ends_with("-" + what)) close_to_others(folder);
 }
 
 }  // namespace grader

@@ -5,9 +5,9 @@
 //
 // Interface:
 //   FileMask mask(FileMask::owner_only)   sets the process' umask while the object lives
-//   make_results_private(folder)          closes what earlier releases, or a spreadsheet, have left
-//                                         open. A folder that also holds other files, such as a
-//                                         home folder, keeps its own permissions
+//   make_results_private(folder, what)    closes what earlier releases, or a spreadsheet, have left
+//                                         open. A folder that -o names and that also holds other
+//                                         files, such as a home folder, keeps its own permissions
 //
 // Thread rule: the umask belongs to all threads.
 #pragma once
@@ -15,6 +15,7 @@
 #include <sys/stat.h>
 
 #include <filesystem>
+#include <string>
 
 namespace grader {
 
@@ -33,6 +34,6 @@ class FileMask {
   mode_t before_;
 };
 
-void make_results_private(const std::filesystem::path& folder);
+void make_results_private(const std::filesystem::path& folder, const std::string& what);
 
 }  // namespace grader

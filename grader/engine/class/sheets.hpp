@@ -67,7 +67,7 @@ TestRulings test_rulings(const Sheets& sheets, const Lab& lab);
 void drop_test(const Lab& lab, const std::string& test, Typed<std::string>& dropped);
 SheetEntries read_entries(const Term& term, const Sheets& sheets);
 
-// A row that has this cell filled, or else the one in the newest numbered sheet.
+// A row that has this cell filled. If none has, the one in the newest numbered sheet.
 // REQUIRES: some sheet has the cell.
 SheetRow row_to_fill(const SheetEntries& entries, const std::string& stamp,
                      const std::string& column);

@@ -8,7 +8,7 @@ import re
 from own_files import EXEMPT, EXEMPT_SCRIPTS, FILES, NEW_CPP
 from sampling import git_lines
 
-EXEMPT_MAX = 1607
+EXEMPT_MAX = 1606
 EXEMPT_SCRIPTS_MAX = 16
 
 
