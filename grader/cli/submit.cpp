@@ -184,7 +184,6 @@ void submit(Context& context, const SubmitOptions& options) {
   const fs::path packed = pack_work(work.files, stamp_for(course, labs), folder, zip);
   if (has_tasks) {
     fmt::print(stderr, "{}\n", say("submit.packed", work.files.size(), zip.string()));
-    fmt::print(stderr, "{}\n", say("submit.hints"));
     context.exit_code = judge_package(context, request, folder, packed);
   }
   const char* const advice = has_tasks || !work.unanswered.empty()

@@ -128,7 +128,6 @@ def test_github_classroom(run, machine, on_platform, unpack, check_points, tmp_p
         log = on_platform("/home/learner", step, status=None)  # a run with failing tests reports points too
         points = re.search(r"^::notice title=Autograding complete::Points ([\d.]+)/([\d.]+)", log, re.M)
         assert points, log
-        # Return a fraction, because this platform's maximum does not include the hidden tests.
         return float(points[1]) / float(points[2])
 
     check_points(hand_in, 1)

@@ -20,12 +20,14 @@ def test_the_verdicts_are_the_same_at_home_and_for_the_teacher(git, grade, sandb
     box = mutant("assign-leaks").replace("#pragma once", '#pragma once\n#include "../my notes.inl"')
     write(mine / src, {"patina/box.hpp": box, "my notes.inl": "#pragma once\n", "patina/box - Copy.hpp": "no C++"})
     submit = grade("submit", "1a", "-o", package, course=mine, status=1)
-    assert "your teacher sees how many" in submit.stderr
+    assert "hidden tests did not run here. They can still take away" in submit.stdout
+    assert re.search(r"Ownership  at most [\d.]+/15 ", submit.stdout)
     home = verdicts_in(grade("run", "1a", course=mine, status=1))
     assert ("1a.01", "PASS") in home
     for done in (submit, grade("run", "1a", "--mode", "judge", "--submission", package, status=1)):
         assert verdicts_in(done) == home
         assert f"Taken from {src}: my notes.inl" in done.stdout
+        assert re.search(r"own\.destroy-once: 1a\.09 does not pass .* 0/[\d.]+$", done.stdout, re.M)
         assert "Copy" not in done.stdout and ".patina" not in done.stdout
 
 
