@@ -19,12 +19,12 @@ using ExportLines = std::vector<std::string>;
 
 // Writes the entries into a folder and reads it as an export. An entry is a file's "name" or
 // "name=text". Returns "name|id|late|file,file," for each submission.
-ExportLines read_export(const ExportLines& entries, bool is_plain = false) {
+ExportLines read_export(const ExportLines& entries, EntryNames names = EntryNames::unknown) {
   const TempFolder folder;
   for (const std::string& entry : entries)
     folder.write(entry.substr(0, entry.find('=')), entry.substr(entry.find('=') + 1));
   ExportLines found;
-  for (const HandedIn& one : handed_in(folder.path(), "/nowhere", is_plain)) {
+  for (const HandedIn& one : handed_in(folder.path(), "/nowhere", names)) {
     std::string line = one.name + "|" + one.id + (one.is_late ? "|late|" : "|");
     for (const Upload& upload : one.uploads) line += upload.name + ",";
     found.push_back(line);
@@ -32,32 +32,43 @@ ExportLines read_export(const ExportLines& entries, bool is_plain = false) {
   return found;
 }
 
+// Without a score, the learner waits.
 ClassRow graded_row(const std::string& platform, const std::string& name, const std::string& id,
                     const std::string& score) {
   ClassRow row;
+  row.key = row.name = name;
   row.platform = platform;
-  row.name = name;
   row.id = id;
-  row.score = score;
-  row.max = "100";
-  row.is_importable = true;
+  row.grade.points = hundredths_in(score);
+  row.grade.upload = "upload of " + name;
+  row.is_importable = row.is_in_download = true;
   return row;
 }
 
-// A class with one ordinary score, an ordinary zero, and three rows that must not be exported to a
-// gradebook: one awaits a review, one has no score, and one belongs to no student.
-ClassRows graded_class(const std::string& platform) {
+ClassResults results_with(const std::vector<ClassRow>& rows) {
   load_catalogue(PATINA_ROOT);
-  ClassRows rows = {{"a", graded_row(platform, "=A, \"a\"", "1", "66.67")},
-                    {"b", graded_row(platform, "B", "2", "0")},
-                    {"c", graded_row(platform, "C", "3", "80")},
-                    {"d", graded_row(platform, "D", "4", "")},
-                    {"e", graded_row("", "stray.zip", "", "100")}};
-  rows["c"].review = "does-not-build";
-  return rows;
+  ClassResults results;
+  results.term.scale.tests = Hundredths::of(100);
+  results.rows = rows;
+  for (const ClassRow& row : rows) {
+    results.term.learners[row.key] = static_cast<const Learner&>(row);
+    results.entries.rows[row.grade.upload]["score"] = {{"decisions-1.csv", 2}};
+  }
+  return results;
 }
 
-ImportPlan import_for(const std::string& platform) { return {platform, "01", "", {}}; }
+// A class with one ordinary score, an ordinary zero, and three rows that must not be exported to a
+// gradebook: one is missing from the download, one waits, and one belongs to no student.
+ClassResults graded_class(const std::string& platform) {
+  ClassResults results =
+      results_with({graded_row(platform, "=A, \"a\"", "1", "66.67"),
+                    graded_row(platform, "B", "2", "0"), graded_row(platform, "C", "3", "80"),
+                    graded_row(platform, "D", "4", ""), graded_row("", "stray.zip", "", "100")});
+  results.rows[2].is_in_download = false;
+  return results;
+}
+
+ImportPlan import_for(const std::string& platform) { return {platform, "01", "", "", {}, {}}; }
 
 }  // namespace
 
@@ -77,10 +88,29 @@ TEST_CASE("Of two downloads from Canvas in one folder, the later upload counts",
         ExportLines{"a|1|box-1.hpp,rc.hpp,", "b|2|late|final.zip,", "c|3|lab.tar-1.gz,"});
 }
 
+TEST_CASE("A student whose name changed between two downloads from Canvas has one submission",
+          "[class]") {
+  CHECK(read_export({"a_1_10_box.hpp", "z_1_10_box.hpp", "z_1_11_rc.hpp"}, EntryNames::canvas) ==
+        ExportLines{"z|1|box.hpp,rc.hpp,"});
+  CHECK(read_export({"old_1_10_box.hpp", "new_1_11_box-1.hpp", "b_2_5_a.zip", "c_3_6_a.zip",
+                     "d_4_7_a.zip"}) ==
+        ExportLines{"b|2|a.zip,", "c|3|a.zip,", "d|4|a.zip,", "new|1|box-1.hpp,"});
+}
+
+TEST_CASE("After an extension, the same file in two downloads from Canvas is not late", "[class]") {
+  CHECK(read_export({"a_LATE_1_10_box.hpp", "a_1_10_box.hpp"}) == ExportLines{"a|1|box.hpp,"});
+  CHECK(read_export({"a_LATE_1_10_box.hpp", "a_LATE_1_11_rc.hpp", "a_1_10_box.hpp",
+                     "a_1_11_rc.hpp"}) == ExportLines{"a|1|box.hpp,rc.hpp,"});
+}
+
+TEST_CASE("An upload to Canvas that is on time replaces an earlier late one", "[class]") {
+  CHECK(read_export({"a_LATE_1_10_lab.zip", "a_1_11_final.zip"}) == ExportLines{"a|1|final.zip,"});
+}
+
 TEST_CASE("Names that only resemble Canvas' are not joined", "[class]") {
   CHECK(read_export({"a_2026_10_lab.zip", "b_2026_11_lab.zip"}).at(0).starts_with("a_2026_10_"));
   CHECK(read_export({"hw_1_2_a.zip", "hw_1_2_b.zip"}).size() == 2);
-  CHECK(read_export({"hw_1_2_a.zip", "hw_1_3_b.zip"}, true).size() == 2);
+  CHECK(read_export({"hw_1_2_a.zip", "hw_1_3_b.zip"}, EntryNames::plain).size() == 2);
 }
 
 TEST_CASE("Moodle's folders and flat files are joined by the participant's number", "[class]") {
@@ -118,31 +148,31 @@ TEST_CASE("Blackboard's names are read in another language, and without receipts
 
 TEST_CASE("A gradebook gets the settled scores, and no line for the others", "[class]") {
   const auto text_for = [](const std::string& platform) {
-    const GradeImport grades = grade_import(import_for(platform), graded_class(platform));
-    CHECK(grades.left_out.size() == 3);
+    const ClassResults results = graded_class(platform);
+    const GradeImport grades = grade_import(import_for(platform), results);
+    CHECK(grades.left_out.size() == 1);
     return grades.text;
   };
   CHECK(text_for("canvas") ==
         "Student,ID,SIS User ID,SIS Login ID,Section,\"Patina 01\"\r\nPoints Possible,,,,,100\r\n"
         "\"'=A, \"\"a\"\"\",1,,,,66.67\r\n\"B\",2,,,,0\r\n");
-  CHECK(text_for("moodle") ==
-        "Identifier,Full name,\"Grade\",Last modified (grade)\r\n"
-        "Participant 1,\"'=A, \"\"a\"\"\",66.67,-\r\nParticipant 2,\"B\",0,-\r\n");
   CHECK(text_for("blackboard") ==
         "\"Username\",\"Patina 01\"\r\n\"1\",\"66.67\"\r\n\"2\",\"0\"\r\n");
   CHECK(grade_import(import_for("canvas"), graded_class("moodle")).grades == 0);
 }
 
-TEST_CASE("A teacher names the gradebook's column, and accepts a provisional score", "[class]") {
+TEST_CASE("A teacher names the gradebook's column, and a grade typed there stays", "[class]") {
   ImportPlan plan = import_for("canvas");
   plan.column = "Lab 1 (77)";
-  ClassRows rows = graded_class("canvas");
-  rows["c"].decision.word = rows["d"].decision.word = "accept";
-  const std::vector<CsvRow> lines = read_csv(grade_import(plan, rows).text);
-  REQUIRE(lines.size() == 4);
+  plan.roster = {{"Student", "ID", "Lab 1 (77)"}, {"A", "1", "70.00"}, {"B", "2", "0.00"}};
+  ClassResults results = graded_class("canvas");
+  const CsvTable lines = read_csv(grade_import(plan, results).text);
+  REQUIRE(lines.size() == 2);
   CHECK(lines[0].back() == "Lab 1 (77)");
-  CHECK(lines[3] == CsvRow{"C", "3", "", "", "", "80"});
-  CHECK_THROWS_AS(keys_for(rows, "3,9"), UsageError);
+  CHECK(lines[1] == CsvRow{"B", "2", "", "", "", "0"});
+  results.log.note({Logged::grade, results.rows[0].key, "70"});
+  CHECK(grade_import(plan, results).grades == 2);
+  CHECK_THROWS_AS(keys_for(results.term.learners, "3,9"), UsageError);
 }
 
 TEST_CASE("Moodle's worksheet is filled in for each member of a group, in any language",
@@ -157,16 +187,15 @@ TEST_CASE("Moodle's worksheet is filled in for each member of a group, in any la
   ImportPlan plan = import_for("moodle");
   plan.worksheet = read_table(folder / "sheet.csv", "");
   plan.column = "Bewertung";
-  const GradeImport groups = grade_import(plan, {{"a", graded_row("moodle", "Team 1", "7", "90")},
-                                                 {"b", graded_row("moodle", "Gone", "18", "50")}});
-  std::vector<CsvRow> lines = read_csv(groups.text);
+  const ClassResults groups = results_with(
+      {graded_row("moodle", "Team 1", "7", "90"), graded_row("moodle", "Gone", "18", "50")});
+  CsvTable lines = read_csv(grade_import(plan, groups).text);
   REQUIRE(lines.size() == 3);
   CHECK(lines[1] == CsvRow{"Teilnehmer/in5", "A", "Team_1", "90", "a \"b\",\nc"});
   CHECK(lines[2].at(3) == "90");
-  CHECK(groups.left_out.size() == 1);
-  lines = read_csv(grade_import(plan, {{"a", graded_row("moodle", "D", "18", "70")},
-                                       {"b", graded_row("moodle", "E", "8", "50")}})
-                       .text);
+  const ClassResults alone =
+      results_with({graded_row("moodle", "D", "18", "70"), graded_row("moodle", "E", "8", "50")});
+  lines = read_csv(grade_import(plan, alone).text);
   REQUIRE(lines.size() == 2);
   CHECK(lines[1] == CsvRow{"Teilnehmer/in18", "D", "Team 3", "70", ""});
 }
