@@ -33,6 +33,8 @@ template <class T> struct Box : std::unique_ptr<T> {
 }
 """
 
+TWO_PARTS = {"assignments.ini": "[one]\nwritten = why.md, 10\nwritten = how.md, 10\n", "why.md": "Why?\n",
+             "how.md": "How?\n"}
 QUESTIONS = "# On Box\n\n## 1. Why is the old value destroyed last?\n\n## 2. Why is there no empty Box?\n"
 
 
@@ -106,6 +108,29 @@ def csv_of(rows, encoding="utf-8-sig", delimiter=","):
     return text.getvalue().encode(encoding, "replace")
 
 
+def attempt(user, name, day, files, word="attempt"):
+    """The entries of one attempt in Blackboard's export."""
+    prefix = f"Lab_1 Box_{user}_{word}_2026-10-{day:02}-09-30-00"
+    return {prefix + ".txt": f"Name: {name} ({user})\n", **{f"{prefix}_{file}": text for file, text in files.items()}}
+
+
+def participant(number, name, status="Submitted for grading", grade="", comment="", top=15, **group):
+    """A row of Moodle's grading worksheet."""
+    return {"Identifier": f"Participant {number}", "Full name": name, "Status": status, **group, "Grade": grade,
+            "Maximum grade": f"{top}.00", "Last modified (grade)": "-", "Feedback comments": comment}
+
+
+def stamp_in(row):
+    return next(cell for heading, cell in row.items() if heading.startswith("upload ("))
+
+
+def fill(row, **cells):
+    """Types into a row of a sheet. A column is named by its first word: `why` stands for "why.md (of 10)"."""
+    headings = {re.split(r"[. ]", heading)[0]: heading for heading in row}
+    row.update({headings[word]: text for word, text in cells.items()})
+    return row
+
+
 class Results:
     """A folder of results, and the output of the run that wrote it."""
 
@@ -116,10 +141,9 @@ class Results:
         with open(self.folder / name, encoding="utf-8-sig", newline="") as file:
             return list(csv.DictReader(file))
 
-    def decisions(self):
-        """The rows of decisions.csv, without the column that the grader keeps for --merge."""
-        return [{heading: cell for heading, cell in row.items() if heading != "origin of file"}
-                for row in self.table("decisions.csv")]
+    def sheets(self):
+        """The bytes of each sheet, by its name."""
+        return {file.name: file.read_bytes() for file in sorted(self.folder.glob("decisions*.csv"))}
 
     def column(self, heading):
         return {row["id"] or row["submission"]: row[heading] for row in self.table("results.csv")}
@@ -129,8 +153,16 @@ class Results:
         return self.column("score")
 
     @property
+    def waiting(self):
+        """Why each learner without a grade has none."""
+        return {who: reason for who, reason in self.column("review").items() if reason}
+
+    @property
     def judged(self):
         return re.findall(r"^\d+/\d+  (.*?): ", self.said, re.M)
+
+    def page(self):
+        return (self.folder / "index.html").read_text()
 
     def report(self, who):
         return (self.folder / self.column("report")[who]).read_text()
@@ -144,17 +176,24 @@ class Results:
         """The bytes of each file that this learner's part of answers.html shows or links to."""
         return {(self.folder / path).read_bytes() for path in re.findall(r'"(records/.*?)"', self.card(who))}
 
-    def decide(self, who, **cells):
-        rows = self.table("decisions.csv")
-        next(row for row in rows if who in (row["id"], row["submission"])).update(cells)
-        write(self.folder / "decisions.csv", csv_of(rows))
+    def decide(self, who, sheet=None, upload=None, **cells):
+        """Types into the row of an upload, by default the one that results.csv shows. Without `sheet`, it takes the
+        numbered sheet with the highest number that has such a row. Returns the upload's stamp.
+        """
+        upload = upload or self.column("upload")[who]
+        numbered = sorted(self.folder.glob("decisions-[0-9]*.csv"), key=lambda file: int(file.stem.split("-")[1]))
+        name = sheet or [file.name for file in numbered if upload in file.read_text()][-1]
+        rows = self.table(name)
+        fill(next(row for row in rows if stamp_in(row) == upload), **cells)
+        write(self.folder / name, csv_of(rows))
+        return upload
 
     def gradebook(self):
         """The grades that the platform would import, by id; None without such a file."""
         for name, key in (("canvas.csv", "ID"), ("moodle.csv", "Identifier"), ("blackboard.csv", "Username")):
             if (self.folder / name).exists():
-                return {row[key].removeprefix("Participant "): row.get("Grade", list(row.values())[-1])
-                        for row in self.table(name) if row[key]}
+                return {row.get(key, "").removeprefix("Participant "): row.get("Grade", list(row.values())[-1])
+                        for row in self.table(name) if row.get(key)}
 
     def feedback(self):
         """The reports in feedback.zip, by learner. Like Canvas and Moodle, this takes the first number between
@@ -171,8 +210,8 @@ class Results:
 
     def check_agreement(self, has_all_grades):
         """Every output gives each learner the same grade and remark, or no grade."""
-        page = (self.folder / "index.html").read_text()
-        on_page = {unquote(link): cells for link, cells in re.findall(r'href="(reports/.*?)">.*?</th>(.*)', page)}
+        table_rows = re.findall(r'<th scope="row"><a href="(reports/.*?)">.*?</th>(.*)', self.page())
+        on_page = {unquote(link): cells for link, cells in table_rows}
         reports = {f"reports/{file.name}" for file in (self.folder / "reports").iterdir()}
         assert reports == set(on_page) == set(self.column("report").values())
         for row in self.table("results.csv"):
@@ -182,11 +221,14 @@ class Results:
             assert re.findall(r"^Grade: (\S+) of", report, re.M) == grade
             assert re.findall(r'^(?:<td class="word">[^<]*</td>)?<td(?: class="whole")?>([\d.]+)', cells) == grade
             assert bool(row["review"]) != bool(grade)
-            assert not row["tested"] or any(f"Ownership  {row['tested']}{of}" in report for of in (" of", "/"))
-            assert row["remark"] in report and row["remark"] in html.unescape(cells)
-            assert row["pending"] in html.unescape(cells)
+            if [heading for heading in row if heading[0].isdigit()] == ["1a"] and row["tested"]:
+                assert any(f"Ownership  {row['tested']}{of}" in report for of in (" of", "/"))
+            assert row["remark"] in report.replace("\n", " ") and row["remark"] in html.unescape(cells)
             assert bool(row["late"]) == ("handed in late" in report) == ("<b>Late." in cells)
+            assert bool(row["missing"]) == ("<b>Missing from the download." in cells)
         if has_all_grades:
-            assert self.gradebook() in (None, {who: score for who, score in self.scores.items() if score})
+            missing = self.column("missing")
+            assert self.gradebook() in (None, {who: score for who, score in self.scores.items()
+                                               if score and not missing[who]})
         if (self.folder / "feedback.zip").exists():
             assert all(self.scores[who] and text == self.report(who) for who, text in self.feedback().items())

@@ -4,12 +4,13 @@
 """Fixtures for the commands of teachers."""
 
 import json
+import os
 import shutil
 
 import pytest
 
 pytest.register_assert_rewrite("classroom")
-from classroom import GOOD, QUESTIONS, Results, write  # noqa: E402
+from classroom import GOOD, QUESTIONS, TWO_PARTS, Results, write  # noqa: E402
 
 LAB = {
     "include/patina/sample.hpp": "#pragma once\nint sample();\n",
@@ -41,7 +42,7 @@ def sandbox(grade, tmp_path_factory):
 
 @pytest.fixture(scope="session")
 def small_course(root, copy_course, sandbox):
-    """A teacher's course whose task 1a has only three tests, of 5 points each, so that judging is quick."""
+    """A teacher's course whose task 1a has only three rules, with one test of 5 points each, so judging is quick."""
     course = copy_course(root / "build/class/course")
     shutil.rmtree(course / "teacher", ignore_errors=True)
     lab = course / "labs/01-ownership"
@@ -49,7 +50,8 @@ def small_course(root, copy_course, sandbox):
                    course / "grader/alternates"):
         shutil.rmtree(folder)
     manifest = json.loads((lab / "lab.json").read_text())
-    three = [{**manifest["tests"][0], "id": f"1a.0{number}"} for number in (1, 2, 3)]
+    rules = {"1a.01": "own.box-value", "1a.02": "own.destroy-once", "1a.03": "own.never-empty"}
+    three = [{**manifest["tests"][0], "id": test, "rule": rule} for test, rule in rules.items()]
     manifest.update(tests=three + [test for test in manifest["tests"] if test["task"] != "1a"], workshop=["1a.01"])
     write(lab / "lab.json", json.dumps(manifest))
     return course
@@ -69,26 +71,37 @@ def teacher(small_course, lab):
 
 
 @pytest.fixture
-def judge(grade, small_course, lab):
-    """Runs `class` on task 1a, and checks that all outputs agree afterwards."""
+def run_class(grade, small_course, lab):
+    """Runs `class`, and checks that it has changed no sheet, and that all outputs agree afterwards."""
 
-    def judge_class(source, *words, status=0, into=None, has_all_grades=True):
-        done = grade("class", source, "--lab", "1a", *words, course=small_course, status=status)
-        results = Results(into or source.with_name(source.stem + "-1a"), done.stdout + done.stderr)
-        if status < 2 or (results.folder / "results.csv").exists():
+    def run_and_check(source, name, *words, status=0, into=None, has_all_grades=True):
+        results = Results(into or source.with_name(f"{source.stem}-{name}"))
+        is_converted = (results.folder / "records/uploads").exists()
+        sheets = results.sheets()
+        done = grade("class", source, *words, course=small_course, status=status, merged=True)
+        results.said = done.stdout
+        assert not is_converted or sheets.items() <= results.sheets().items()
+        if done.returncode < 2 or (is_converted and (results.folder / "results.csv").exists()):
             results.check_agreement(has_all_grades)
         return results
 
-    return judge_class
+    return run_and_check
 
 
 @pytest.fixture
-def graded(grade, small_course):
-    def judge_assignment(source, *words, name="one", status=0):
-        done = grade("class", source, "--assignment", name, *words, course=small_course, status=status, merged=True)
-        return Results(source.with_name(f"{source.stem}-{name}"), done.stdout)
+def judge(run_class):
+    """Grades task 1a."""
+    return lambda source, *words, **options: run_class(source, "1a", "--lab", "1a", *words, **options)
 
-    return judge_assignment
+
+@pytest.fixture
+def graded(run_class):
+    """Grades an assignment."""
+
+    def grade_assignment(source, *words, name="one", **options):
+        return run_class(source, name, "--assignment", name, *words, **options)
+
+    return grade_assignment
 
 
 @pytest.fixture
@@ -96,6 +109,19 @@ def essay(teacher):
     """The file of an assignment "one" that has no task, so that nothing is compiled."""
     write(teacher, {"assignments.ini": "[one]\nwritten = why.md, 10\n", "why.md": QUESTIONS})
     return teacher / "assignments.ini"
+
+
+@pytest.fixture
+def two_parts(teacher):
+    """Like `essay`, but with the parts why.md and how.md, of 10 points each."""
+    return write(teacher, TWO_PARTS) / "assignments.ini"
+
+
+@pytest.fixture(scope="session")
+def strace(run, need):
+    if run(need("strace"), "-o", os.devnull, "true", status=None).returncode != 0:
+        pytest.skip("strace may not trace here")
+    return need("strace")
 
 
 @pytest.fixture(scope="session")
