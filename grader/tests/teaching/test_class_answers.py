@@ -11,7 +11,7 @@ import re
 
 import pytest
 from answers_page import answers_of, text_of
-from classroom import BOX, OWN_BOX, QUESTIONS, ROOT, write, zip_of
+from classroom import BOX, OWN_BOX, QUESTIONS, ROOT, csv_of, participant, write, zip_of
 
 LARGE = random.Random(1).randbytes(300_000)  # more than a source file may have
 
@@ -95,11 +95,12 @@ def test_a_texts_copy_is_named_by_the_checksum_that_older_results_have(page_of):
         assert f"records/answers/{hashlib.sha256(text.encode()).hexdigest()[:32]}.txt" in page.cards[who]
 
 
-def test_moodles_online_text_is_an_answer(page_of):
+def test_moodles_online_text_is_an_answer(page_of, tmp_path):
+    sheet = csv_of([participant(204, "Dev Dutt", top=100), participant(205, "Zoë Öst", top=100)])
     page = page_of({
         "Dev Dutt_204_assignsubmission_onlinetext/onlinetext.html": "<p>1. Order.</p>",
         "Zoë Öst_205_assignsubmission_file/Antwort.txt": "Größe zählt, und die Box ändert sich.".encode("cp1252")},
-        "--encoding", "CP850")
+        "--encoding", "CP850", "--for", "moodle", "--worksheet", write(tmp_path / "sheet.csv", sheet))
     assert '<div class="html">' in page.cards[204] and "1. Order." in page.cards[204]
     assert "Größe zählt" in page.cards[205]
 

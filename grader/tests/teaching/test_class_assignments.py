@@ -53,29 +53,26 @@ def test_written_points_survive_regrades(graded, teacher, tmp_path):
     assert results.gradebook() == {} and set(results.column("review").values()) == {"written"}
     page = (results.folder / "answers.html").read_text()
     assert "&lt;b&gt;Ça va" in page and "answers.pdf" in page and "only your questions" in page
-    results.decide("101", written="11")
-    assert "the maximum is 10" in graded(source, status=2).said
-    results.decide("101", written="7,5")
-    results.decide("102", written="4")
+    results.decide("101", why="11")
+    assert "Write a number from 0 to 10" in graded(source, status=2).said
+    results.decide("101", why="7,5")
+    results.decide("102", why="4")
     assert graded(source).gradebook() == {"101": "37.5", "102": "24"}
-    assert "37.5 of 40 points.\nWritten answer: 7.5 of 10" in results.feedback()["101"]
+    assert "37.5 of 40 points.\nWritten answer why.md: 7.5 of 10" in results.feedback()["101"]
 
     replace(plan, "30", "60, all or nothing")
-    assert graded(source, status=1).gradebook() == {"101": "37.5", "102": "24"}
-    assert graded(source, "--publish").gradebook() == {"101": "67.5", "102": "4"}
+    assert graded(source).gradebook() == {"101": "67.5", "102": "4"}
     assert "all or nothing" in results.report("102")
-    assert graded(source, "--drop", "1a.03", "--publish").gradebook()["102"] == "64"
+    assert graded(source, "--drop", "1a.03").gradebook()["102"] == "64"
 
     write(source, {"b_102_5009_why.md": "A second thought"})
-    assert "written answer has changed" in graded(source, status=1).said
-    assert "second thought" in (results.folder / "answers.html").read_text().split("which is held back")[1]
-    results.decide("102", decision="keep")
-    graded(source, "--publish")
-    assert "second thought" not in (results.folder / "answers.html").read_text()
+    assert graded(source).waiting == {"102": "written", "103": "written"} and "second thought" in results.card("102")
+    results.decide("102", decision="ignore")
+    assert graded(source).gradebook()["102"] == "64" and "second thought" not in results.card("102")
 
     before = {file: file.read_bytes() for file in results.folder.rglob("*.*")}
     replace(plan, "60", "6o")
-    assert "teacher/assignments.ini:2: " in graded(source, "--publish", status=2).said
+    assert "teacher/assignments.ini:2: " in graded(source, status=2).said
     assert before == {file: file.read_bytes() for file in results.folder.rglob("*.*")}
 
 
@@ -84,11 +81,11 @@ def test_an_assignment_gains_and_loses_tasks_of_several_labs(graded, teacher, tm
     """The submission has two versions of attacks.txt, so task 3j is refused, and takes no time to judge."""
     source = write(tmp_path / "in/a", {"box.hpp": GOOD, "x/attacks.txt": "one", "y/attacks.txt": "two"}).parent
     write(teacher / "assignments.ini", "[one]\n3j = 5\n1a = 30\n")
-    results = graded(source, "--reviewed", "a")
-    assert "Grade: 30 of 35" in results.report("a")
+    results = graded(source)
+    results.decide("a", decision="accept")
+    assert "Grade: 30 of 35" in graded(source).report("a")
     write(teacher / "assignments.ini", "[one]\n3j = 5\n[not-one]\n1a = 3\n")
-    assert "Grade: 30 of 35" in graded(source, status=1).report("a")
-    assert "Grade: 0 of 5" in graded(source, "--publish").report("a")
+    assert "Grade: 0 of 5" in graded(source).report("a")
     shutil.rmtree(results.folder)
     assert graded(source, name="not-one").scores == {"a": "3"}
     assert graded(source).column("max") == {"a": "5"}
@@ -107,7 +104,7 @@ def test_only_the_teacher_reads_why_a_private_test_failed(graded, grade, teacher
         assert secret not in results.feedback()["102"]
     assert "1a.h50" in results.feedback()["102"]
     (teacher / "tests/refill.cpp").unlink()
-    assert graded(source, "--publish").gradebook()["102"] == "60"
+    assert graded(source).gradebook()["102"] == "60"
     assert list(results.folder.glob("private/*")) == []
 
 
@@ -152,19 +149,6 @@ def test_the_file_is_read_as_editors_save_it(grade, teacher, encoding, end):
     assert "rename it" in grade(course=teacher.parent, status=2).stderr
 
 
-def test_results_of_0_3_0_open_whole(judge, teacher, tmp_path):
-    old = Results(ROOT / "grader/tests/data/class-0.3.0")
-    shutil.copytree(old.folder, tmp_path / "in-1a")
-    source = write(tmp_path / "in", {"b_102_5002_box.hpp": LEAKS, "e_105_text.html": ""})
-    write(teacher / "assignments.ini", "[one]\n1a = 30\n")
-    results = judge(source, status=1)
-    for heading in set(old.table("results.csv")[0]) - {"pending"}:
-        assert results.column(heading) == old.column(heading)
-    assert results.gradebook() == old.gradebook() == {"102": "10", "105": "2.5"}
-    assert results.report("102") == old.report("102") and results.decisions() == old.decisions()
-    assert judge(source, "--publish", "--held", "confirm").gradebook() == {"102": "20", "105": "2.5"}
-
-
 @pytest.mark.full
 def test_a_project_counts_alone_and_beside_another_lab(grade, graded, teacher, tmp_path):
     starter, middle = (ROOT / "labs/03-raft/src/attacks.txt").read_text(), "// Of Rafts 5"
@@ -176,7 +160,7 @@ def test_a_project_counts_alone_and_beside_another_lab(grade, graded, teacher, t
     write(teacher / "assignments.ini", "[one]\n3j = 50\n")
     assert graded(source).scores == {"101": "50", "102": "20"}
     write(teacher / "assignments.ini", "[one]\n3j = 50\n1a = 3\n")
-    assert graded(source, "--publish").scores == {"101": "53", "102": "22"}
+    assert graded(source).scores == {"101": "53", "102": "22"}
 
 
 @pytest.mark.full

@@ -1,64 +1,29 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Tests that `class` guesses no encoding, and that results for which version 0.7.0 guessed one stay as they are."""
+"""Tests that `class` guesses no encoding."""
 
 import shutil
 import zipfile
 
 import pytest
 
-from classroom import OWN_BOX, ROOT, Results, csv_of, replace, write, zip_of
+from classroom import OWN_BOX, csv_of, replace, write, zip_of
 
 ANSWER = "旧的值最后才被销毁，因为新的值可能还在使用它。"
 
-# This folder holds the results of grading UPLOADS with version 0.7.0 and `--for canvas`. The teacher gave learners 101
-# and 103 points for their answers, and 102 a score. Then learner 103 replaced their answer, so their points are held.
-OLDER = ROOT / "grader/tests/data/class-0.7.0"
 UPLOADS = {
     "a_101_5001_box.hpp": OWN_BOX, "a_101_6001_why.md": ANSWER.encode("gbk"),
     "b_102_5002_one.zip": zip_of({"第一版/box.hpp": OWN_BOX, "最终版/box.hpp": OWN_BOX + "int last;\n"}, "gbk"),
     "c_103_5003_box.hpp": OWN_BOX, "c_103_6003_why.md": "So."}
 
-# This folder holds the results of grading GBK_EXPORT with version 0.7.0, and without --encoding. The teacher gave the
-# learners GBK_SCORES. In GBK, the second name happens to be valid UTF-8.
-OLDER_GBK = ROOT / "grader/tests/data/class-0.7.0-gbk"
-GBK_SCORES = {"张三": "7", "谢强": "9"}
-GBK_EXPORT = zip_of({f"{name}/回答.md": ANSWER.encode("gbk") for name in GBK_SCORES}, "gbk")
 
-
-def test_results_of_0_7_0_open_whole(graded, essay, tmp_path):
-    replace(essay, "[one]", "[one]\n1a = 30")
-    source = write(tmp_path / "in", {**UPLOADS, "c_103_6003_why.md": "Not so."})
-    shutil.copytree(OLDER, tmp_path / "in-one")
-    older = Results(OLDER)
-    for words in ([], [], ["--encoding", "GBK"]):
-        results = graded(source, *words, status=1)
-        assert results.gradebook() == older.gradebook() == {"101": "28", "102": "12", "103": "25"}
-        assert results.column("pending") == older.column("pending") and results.decisions() == older.decisions()
-        assert "with a held decision: 1" in results.said and ANSWER in results.card("101")
-        assert results.table("results.csv") == older.table("results.csv") and not (results.folder / "edited").exists()
-    assert graded(source, "--publish", "--held", "confirm").gradebook() == older.gradebook()
-
-    write(source, {"a_101_6001_why.md": ANSWER[::-1].encode("gbk")})
-    assert 'a (101): written "8" was given for another answer' in graded(source, status=1).said
-
-
-def test_a_class_in_gbk_of_0_7_0_keeps_its_rows(graded, essay, tmp_path):
-    source = write(tmp_path / "in.zip", GBK_EXPORT)
-    shutil.copytree(OLDER_GBK, tmp_path / "in-one")
-    refused = graded(source, status=2)
-    assert str(source) in refused.said and "--encoding" in refused.said and refused.scores == GBK_SCORES
-    results = graded(source, "--encoding", "GBK")
-    assert results.scores == GBK_SCORES and results.decisions() == Results(OLDER_GBK).decisions()
-
-
-def test_no_upload_stops_a_class_and_the_flag_holds_no_decision(graded, essay, tmp_path):
+def test_no_upload_stops_a_class_and_the_flag_changes_no_grade(graded, essay, tmp_path):
     replace(essay, "[one]", "[one]\n1a = 30")
     source = write(tmp_path / "in", {**UPLOADS, b"c_103_7003_\xff\xfe\x81.txt": b"\xff\xfe\x00\xd8\x81"})
     results = graded(source)
     assert "--encoding" in results.said and ANSWER.encode("gbk") in results.linked("101")
-    results.decide("101", written="8")
+    results.decide("101", why="8")
     results.decide("102", score="12")
     scores = {"101": "28", "102": "12", "103": ""}
     assert graded(source).scores == graded(source, "--encoding", "GBK").scores == scores
@@ -68,7 +33,7 @@ def test_no_upload_stops_a_class_and_the_flag_holds_no_decision(graded, essay, t
 
 def test_feedback_is_the_same_in_every_run(graded, essay, tmp_path):
     source = write(tmp_path / "in", {"张三_101_5001_one.zip": zip_of({"why.md": "So."})})
-    graded(source, "--for", "canvas").decide("101", written="8")
+    graded(source, "--for", "canvas").decide("101", why="8")
     results = graded(source)
     first = (results.folder / "feedback.zip").read_bytes()
     assert results.feedback() == {"101": results.report("101")}
@@ -89,8 +54,8 @@ def test_names_in_utf_8_stay_beside_names_in_a_code_page(graded, essay, tmp_path
 def test_a_sheet_is_read_as_its_mark_or_the_flag_says(graded, essay, tmp_path, saved, flag):
     source = write(tmp_path / "in", {"Zoë/why.md": "So."})
     results = graded(source)
-    rows = [{**row, "submission": "", "remark": "Très bien"} for row in results.table("decisions.csv")]
-    file = write(results.folder / "decisions.csv", csv_of(rows, saved))
+    rows = [{**row, "learner": "", "remark": "Très bien"} for row in results.table("decisions-1.csv")]
+    file = write(results.folder / "decisions-1.csv", csv_of(rows, saved))
     if flag:
         said = graded(source, status=2).said
         assert str(file) in said and "--encoding" in said and file.read_bytes() == csv_of(rows, saved)

@@ -42,10 +42,11 @@ def test_feedback_names_no_known_mistake_if_hints_are_withheld(judge, hand_out, 
     mistake's description into the stored verdicts itself.
     """
     source = write(tmp_path / "in", {"a_101_5001_box.hpp": TAKES_NULL})
-    record = next(judge(source, "--for", "canvas").folder.glob("records/????????????????.json"))
+    record = next(judge(source, "--for", "canvas").folder.glob("records/cache/verdicts/*.json"))
     verdicts = json.loads(record.read_text())
     verdicts["judgement"]["run"]["labs"][0]["tasks"][0]["tests"][2]["misconception"] = "It takes null."
     write(record, json.dumps(verdicts))
+    shutil.rmtree(record.parent.with_name("assessments"))
     feedback = judge(source).feedback()["101"]
     assert "It takes null." in feedback and "./grade hint" in feedback
     if way == "file":

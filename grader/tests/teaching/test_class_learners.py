@@ -42,11 +42,11 @@ def test_a_handed_out_reference_needs_review(graded, teacher, tmp_path):
     grades = {"101": "30", "102": "30", "103": "20"}
     assert graded(source, "--for", "canvas").gradebook() == grades  # the grader does not check for copying
     replace(plan, "1c", "given = 1a\n1c")
-    assert graded(source, status=1).gradebook() == grades
-    results = graded(source, "--publish")
+    results = graded(source)
     assert results.column("review") == {"101": "given", "102": "given", "103": ""}
     assert results.gradebook() == {"103": "20"} and "reference of task 1a" in results.column("note")["101"]
-    assert graded(source, "--reviewed", "102").gradebook() == {"102": "30", "103": "20"}
+    results.decide("102", decision="accept")
+    assert graded(source).gradebook() == {"102": "30", "103": "20"}
 
 
 def test_the_clone_remembers_what_the_option_given_has_handed_out(grade, graded, clone, teacher, own_box, tmp_path):

@@ -8,12 +8,7 @@ it writes for upload to these platforms.
 import zipfile
 
 import pytest
-from classroom import BOX, BROKEN, GOOD, LEAKS, ROOT, csv_of, write, zip_of
-
-
-def attempt(user, name, day, files, word="attempt"):
-    prefix = f"Lab_1 Box_{user}_{word}_2026-10-{day:02}-09-30-00"
-    return {prefix + ".txt": f"Name: {name} ({user})\n", **{f"{prefix}_{file}": text for file, text in files.items()}}
+from classroom import BOX, BROKEN, GOOD, LEAKS, ROOT, attempt, csv_of, participant, write, zip_of
 
 
 def entries_of(platform, number, text):
@@ -43,7 +38,15 @@ def test_twenty_learners_get_twenty_rows(judge, tmp_path, platform):
     for number in range(101, 121):
         text, scores[f"{user}{number}"] = kinds[number % 3] if number < 119 else (BROKEN, "")
         entries.update(entries_of(platform, number, text))
-    results = judge(write(tmp_path / "in.zip", zip_of(entries)), "--for", platform)
+    late = ["105", "110", "115"] if platform == "canvas" else []
+    sheet = csv_of([participant(number, f"Student {number}") for number in range(101, 121)])
+    words = {"canvas": [], "blackboard": ["--due", "2026-10-02"],
+             "moodle": ["--worksheet", write(tmp_path / "sheet.csv", sheet)]}[platform]
+    source = write(tmp_path / "in.zip", zip_of(entries))
+    results = judge(source, "--for", platform, *words, status=1 if late else 0)
+    for who in late:
+        results.decide(who, decision="accept")
+    judge(source)
     assert results.scores == scores and len(results.gradebook()) == 18
     assert list(results.column("review").values())[:2] == ["does-not-build", "nothing-found"]
     assert platform == "blackboard" or len(results.feedback()) == 18
@@ -58,16 +61,13 @@ def test_blackboard_attempts_after_the_deadline_are_late(judge, tmp_path, word):
     source = tmp_path / "in"
     for one in attempts:
         write(source, attempt(*one, word))
-    assert "--due" in judge(source, "--for", "blackboard").said
-    results = judge(source, "--due", "2026-10-02 09:30")
-    assert results.scores == {"a_a": "15", "007": "15", "c": "", "d": ""}
+    assert "needs the deadline" in judge(source, "--for", "blackboard", status=2).said
+    results = judge(source, "--for", "blackboard", "--due", "2026-10-02 09:30", status=1)
+    assert results.scores == {"a_a": "", "007": "15", "c": "", "d": ""} and results.waiting["a_a"] == "late"
     assert [who for who, late in results.column("late").items() if late] == ["a_a"]
+    results.decide("a_a", decision="accept", adjust="-20%")
+    assert judge(source).gradebook() == {"a_a": "12", "007": "15"}
     assert "--due takes" in judge(source, "--due", "2026-13-01", status=2).said
-
-
-def participant(number, name, status="Submitted for grading", grade="", comment="", **group):
-    return {"Identifier": f"Participant {number}", "Full name": name, "Status": status, **group, "Grade": grade,
-            "Maximum grade": "15.00", "Last modified (grade)": "-", "Feedback comments": comment}
 
 
 @pytest.fixture
@@ -85,12 +85,15 @@ def test_a_term_on_moodle(moodle):
     sheet = [participant(11, "A"), participant(12, "B", "Submitted for grading - 2 days 3 hours late"),
              participant(13, "Zoë", grade="5.00", comment="See me"), participant(14, "D", "No submission"),
              participant(15, "E", "Draft (not submitted)")]
-    results = moodle(folders, csv_of(sheet))
-    assert results.gradebook() == {"11": "15", "12": "15"} and set(results.feedback()) == {"11", "12"}
-    assert (results.column("late")["12"], results.column("review")["15"]) == ("yes", "draft")
-    assert "already has the grade 5.00" in results.said and "nothing: 1\n  D (14)" in results.said
+    results = moodle(folders, csv_of(sheet), status=1)
+    assert results.gradebook() == {"11": "15"} and set(results.feedback()) == {"11"}
+    assert results.waiting == {"12": "late", "15": "draft"}
+    assert "the platform has 5.00, and these results have 15" in results.said and "nothing: 1\n  D (14)" in results.said
     assert "A_11_assignsubmission_file/report.txt" in zipfile.ZipFile(results.folder / "feedback.zip").namelist()
-    clean = results.table("moodle.csv")
+    for who in results.waiting:
+        results.decide(who, decision="accept")
+    results.decide("13", score="5")
+    clean = moodle(folders, csv_of(sheet)).table("moodle.csv")
     for saved in (("cp1252", ","), ("cp1252", ";"), ("utf-8", ";"), ("utf-16", "\t")):
         assert moodle(folders, csv_of(sheet, *saved), "--encoding", "CP1252").table("moodle.csv") == clean
     for top, status in (("10", 2), ("100", 0)):
@@ -98,25 +101,38 @@ def test_a_term_on_moodle(moodle):
         assert f"maximum grade is {top}," in moodle(folders, other, status=status).said
 
     # In the next worksheet, the first row holds a grade and a comment that the grader itself wrote earlier. The grader
-    # may replace these.
+    # may replace these. Moodle does not number uploads, so the teacher has to choose between the two of learner 11.
     sheet[0] = {**clean[0], "Grade": "15.00"}
     folders.update(A_11=LEAKS, D_14=GOOD)
+    first = results.column("upload")["11"]
+    assert moodle(folders, csv_of(sheet), status=1).waiting == {"11": "which-upload"}
     results.decide("11", remark="a < b")
-    said = moodle(folders, csv_of(sheet), "--publish", "--reviewed", "13,15").said
-    assert results.gradebook() == {"11": "10", "12": "15", "13": "15", "15": "15"}
-    assert "replaces Moodle's grade 5.00" in said and results.column("review")["14"] == "unlisted"
+    results.decide("11", upload=first, decision="ignore")
+    assert "has none from these participants or groups: 1" in moodle(folders, csv_of(sheet), status=1).said
+    assert results.gradebook() == {"11": "10", "12": "15", "13": "5", "15": "15"}
     comments = {line["Full name"]: line["Feedback comments"] for line in results.table("moodle.csv")}
     assert (comments["A"], comments["Zoë"]) == ("10 of 15 points. a &lt; b", "See me")
     sheet[3]["Status"] = "Submitted for grading - 9 days late"
-    assert "LATE" in moodle(folders, csv_of(sheet), status=1).column("pending")["14"]
+    assert moodle(folders, csv_of(sheet), status=1).waiting == {"14": "late"}
+
+
+def test_a_new_upload_needs_a_fresh_worksheet(moodle, judge, tmp_path):
+    sheet = csv_of([participant(11, "A"), participant(12, "B")])
+    moodle({"A_11": GOOD}, sheet)
+    assert judge(tmp_path / "in.zip").gradebook() == {"11": "15"}
+    write(tmp_path / "in.zip", zip_of({"B_12_assignsubmission_file/box.hpp": GOOD}))
+    assert "new upload, from B (12)" in judge(tmp_path / "in.zip", status=2).said
 
 
 def test_a_worksheet_in_chinese(moodle):
     line = {"标识符": "参与者11", "全名": "张三", "成绩": "", "最高成绩": "15.00"}
     assert "--column" in moodle({"张三_11": GOOD}, csv_of([line]), status=2).said
+    results = moodle({"张三_11": GOOD}, csv_of([line]), "--column", "成绩")
+    assert results.waiting == {"11": "status"} and results.table("moodle.csv") == []
+    results.decide("11", decision="accept")
     for encoding in ("utf-8-sig", "gbk"):
-        results = moodle({"张三_11": GOOD}, csv_of([line], encoding), "--column", "成绩", "--encoding", "GBK")
-        assert results.table("moodle.csv") == [{**line, "成绩": "15"}] and "drafts are not marked" in results.said
+        moodle({"张三_11": GOOD}, csv_of([line], encoding), "--encoding", "GBK")
+        assert results.table("moodle.csv") == [{**line, "成绩": "15"}]
 
 
 @pytest.mark.parametrize("folders, suffix, grades", [
@@ -125,5 +141,6 @@ def test_a_worksheet_in_chinese(moodle):
     ({"Team A-P11_11": GOOD, "Team A-P12_12": GOOD}, "_", {11: 15, 12: 15})])
 def test_a_grade_goes_to_the_members_of_its_group(moodle, folders, suffix, grades):
     groups = enumerate(["Team A", "Team A", "Bits & Bytes", "第3组"], 11)
-    results = moodle(folders, csv_of([participant(n, f"P{n}", Group=group) for n, group in groups]), suffix=suffix)
-    assert results.gradebook() == {str(number): str(grade) for number, grade in grades.items()}
+    sheet = csv_of([participant(number, f"P{number}", Group=group) for number, group in groups])
+    results = moodle(folders, sheet, suffix=suffix, status=0 if grades else 2)
+    assert (results.gradebook() or {}) == {str(number): str(grade) for number, grade in grades.items()}

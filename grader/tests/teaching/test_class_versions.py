@@ -9,17 +9,8 @@ import zipfile
 
 import pytest
 
-from classroom import BOX, GOOD, OWN_BOX, QUESTIONS, ROOT, TAKES_NULL, Results, replace, write, zip_of
+from classroom import BOX, GOOD, OWN_BOX, QUESTIONS, TAKES_NULL, replace, write, zip_of
 
-# This folder holds the results of grading OLDER_UPLOADS with version 0.5.0 and `--for canvas`. The teacher gave learner
-# 102 the score 0 and a remark, made the copy from-assistant.csv, and then withdrew the score and the remark.
-OLDER = ROOT / "grader/tests/data/class-0.5.0"
-OLDER_TERM = {"assignments.ini": "[one]\n1a = 30\nwritten = why.md, 10\nwritten = draw.md, 10\n",
-              "why.md": QUESTIONS, "draw.md": "Draw the heap.\n"}
-OLDER_UPLOADS = {
-    **{f"{who}_box.hpp": OWN_BOX for who in ("a_101_5001", "b_102_5002", "c_LATE_103_5003", "d_104_5004")},
-    "a_101_6001_why.md": "Ça va. ![](data:image/png;base64,UE5H)", "b_102_text.html": "<p>2<sup>32</sup></p>",
-    "c_LATE_103_6003_essay.pdf": "%PDF", "d_104_6004_why.md": "Mine"}
 NEWER_CHECK = ("== 7); }", "== 7); CHECK(sizeof(Box<int>) > 0); }")
 
 
@@ -40,7 +31,7 @@ def packed(grade, small_course, lab, stamps):
     return lambda box: zip_of({**stamps, "labs/" + BOX: box})
 
 
-def test_work_that_loses_points_on_other_tests_is_held(judge, lab, packed, tmp_path):
+def test_work_that_loses_points_on_other_tests_needs_review(judge, lab, packed, tmp_path):
     source = write(tmp_path / "in", {"a_101_5001_a.zip": packed(GOOD), "b_102_5002_b.zip": packed(TAKES_NULL),
                                      "c_103_5003_box.hpp": TAKES_NULL})
     results = judge(source, "--for", "canvas")
@@ -48,18 +39,20 @@ def test_work_that_loses_points_on_other_tests_is_held(judge, lab, packed, tmp_p
     assert results.said.count("unknown version") == 1 and "unknown version of Patina: 1." in results.said
     assert "They are from: c (103)\n" in results.said
 
-    # A published grade needs no review as long as the changed tests do not lower it.
     replace(lab / "tests/1a/three.cpp", *NEWER_CHECK)
-    assert judge(source).scores == {"101": "15", "102": "10", "103": "10"}
-
     write(source, {"d_104_5004_d.zip": packed(TAKES_NULL), "e_105_5005_e.zip": packed(GOOD)})
     results = judge(source)
+    assert results.waiting == {"102": "other-tests", "104": "other-tests"} and "may still show 10." in results.said
     assert (results.column("review")["104"], results.column("provisional")["104"]) == ("other-tests", "10")
     assert "104" not in results.gradebook() and results.scores["105"] == "15"
     assert "Task 1a loses points, and this work was packed with other public tests" in results.report("104")
     assert "What differs: the code of 1a/three.cpp." in " ".join(results.report("104").split())
     assert "other public tests" not in results.report("105")
-    assert judge(source, "--reviewed", "104").gradebook()["104"] == "10"
+    results.decide("104", decision="accept")
+    assert "add a row with that task" in judge(source).said and results.gradebook()["104"] == "10"
+    with open(results.folder / "decisions-1.csv", "a") as sheet:
+        sheet.write(",1a,accept\n")
+    assert judge(source).gradebook() == {"101": "15", "102": "10", "103": "10", "104": "10", "105": "15"}
 
 
 def test_only_the_timeout_of_a_test_that_fails_needs_review(judge, lab, packed, request, tmp_path):
@@ -70,7 +63,7 @@ def test_only_the_timeout_of_a_test_that_fails_needs_review(judge, lab, packed, 
     assert judge(source).scores == {"101": "10"}
     write(lab / "lab.json", original.replace('"timeout_s": 5', '"timeout_s": 10', 3))
     results = judge(write(source, {"b_102_5002_b.zip": packed(TAKES_NULL)}))
-    assert results.column("review") == {"101": "", "102": "other-tests"}
+    assert results.column("review") == {"101": "other-tests", "102": "other-tests"}
     assert "What differs: the timeout of 1a.03 was 5 s, and is 10 s." in results.column("note")["102"]
 
 
@@ -89,46 +82,10 @@ def test_a_task_that_was_assigned_after_the_handout_needs_review(grade, graded, 
 
 
 @pytest.mark.full
-def test_a_stricter_test_lowers_no_published_grade_unasked(judge, lab, packed, tmp_path):
+def test_a_stricter_test_lowers_no_grade_unasked(judge, lab, packed, tmp_path):
     roomy = GOOD.replace("T* pointer_", "char room_[999] = {};\n  T* pointer_", 1)
     source = write(tmp_path / "in", {"a_101_5001_a.zip": packed(roomy)})
-    judge(source).decide("101", decision="keep")
+    assert judge(source).scores == {"101": "15"}
     replace(lab / "tests/1a/three.cpp", "== 7); }", "== 7); CHECK(sizeof(Box<int>) < 999); }")
-    held = judge(source, status=1)
-    assert held.scores == {"101": "15"} and "it was packed with other public tests" in held.said
-    assert judge(source, "--publish").column("review") == {"101": "other-tests"}
-
-
-@pytest.fixture
-def older(teacher, tmp_path):
-    write(teacher, OLDER_TERM)
-    write(tmp_path / "in", OLDER_UPLOADS)
-    shutil.copytree(OLDER, tmp_path / "in-one")
-    return Results(OLDER)
-
-
-def test_results_of_0_5_0_open_whole(graded, older, tmp_path):
-    results = graded(tmp_path / "in")
-    assert results.table("results.csv") == older.table("results.csv") and results.decisions() == older.decisions()
-    assert results.gradebook() == older.gradebook() == {"101": "37.5", "102": "29", "103": "25"}
-    assert all(results.report(who) == older.report(who) for who in older.scores)
-    assert not (results.folder / "edited").exists() and "no longer has" not in results.said
-    assert "<img" in results.card("101") and "2^(32)" in results.card("102")
-
-    merged = graded(tmp_path / "in", "--merge", OLDER / "from-assistant.csv")
-    assert merged.gradebook() == {**older.gradebook(), "104": "31"}
-    assert merged.column("remark") == older.column("remark")
-
-
-def test_no_grade_of_0_5_0_changes_unasked(graded, older, teacher, tmp_path):
-    plan = teacher / "assignments.ini"
-    replace(plan, "written = why.md, 10\n", "")
-    assert "knew the written parts only by their order" in graded(tmp_path / "in", "--publish", status=2).said
-    write(teacher, OLDER_TERM)
-    replace(plan, "30", "60")
-    held = graded(tmp_path / "in", status=1)
-    assert held.gradebook() == older.gradebook() and 'score "25" was given out of 50' in held.said
-    replace(plan, "written = why.md, 10\n", "")
-    assert graded(tmp_path / "in", status=1).gradebook() == older.gradebook()
-    published = graded(tmp_path / "in", "--publish", "--written-points", "scale")
-    assert published.gradebook() == {"101": "50", "102": "45", "103": "35"}
+    results = judge(source)
+    assert results.waiting == {"101": "other-tests"} and "The last grade was 15." in results.said

@@ -67,16 +67,14 @@ def test_an_out_that_cannot_be_written_is_bad_input(grade, small_course, lab, tm
 
 
 @pytest.fixture
-def synced_by(root, run, need, tmp_path):
+def synced_by(root, run, strace, tmp_path):
     """Returns a function that runs a command under strace, and lists in order the files that it replaced durably: it
     synced the file, renamed it, and then synced its folder.
     """
-    strace = [need("strace"), "-y", "-o", tmp_path / "calls", "-e", "signal=none", "-e", "trace=fsync,/^rename"]
-    if run(*strace, "true", status=None).returncode != 0:
-        pytest.skip("strace may not trace here")
+    traced = [strace, "-y", "-o", tmp_path / "calls", "-e", "signal=none", "-e", "trace=fsync,/^rename"]
 
     def trace(course, *words):
-        run(*strace, root / "build/grader/grader", *words, cwd=course, env={"PATINA_ROOT": course})
+        run(*traced, root / "build/grader/grader", *words, cwd=course, env={"PATINA_ROOT": course})
         calls = r'fsync\(\d+<(.*)>.*\nrename.*"\1", .*"((.*)/.*)".*\nfsync\(\d+<\3>'
         return [found[2] for found in re.finditer(calls, (tmp_path / "calls").read_text())]
 
@@ -101,11 +99,13 @@ def test_update_syncs(synced_by, mine, git, grade, copy_course, tmp_path):
     check_backup_then_file(synced_by(mine, "update", tmp_path / "newer"), mine)
 
 
-def test_the_ledger_is_synced_and_its_folder_may_be_a_link(synced_by, small_course, lab, tmp_path):
+def test_the_records_of_a_class_are_synced_and_its_folder_may_be_a_link(synced_by, small_course, lab, tmp_path):
     source = write(tmp_path / "in", {"a/notes.md": "", "b/notes.md": ""})
     results, link = tmp_path / "results", tmp_path / "link"
     synced = synced_by(small_course, "class", source, "--lab", "1a", "--out", results)
-    assert {str(results / "records/published.json"), str(results / "decisions.csv")} <= set(synced)
+    kept = ["decisions-1.csv", "backups/1/decisions-1.csv", "records/log.jsonl", "records/published.json"]
+    assert {str(results / name) for name in kept} <= set(synced)
+    assert sum(name.endswith("/upload.json") for name in synced) == 2
     link.symlink_to(results)
     (results / "results.csv").unlink()
     synced_by(small_course, "class", source, "--lab", "1a", "--out", link)
