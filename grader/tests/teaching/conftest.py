@@ -9,7 +9,7 @@ import shutil
 
 import pytest
 
-pytest.register_assert_rewrite("classroom")
+pytest.register_assert_rewrite("classroom", "interrupted_term")
 from classroom import GOOD, QUESTIONS, TWO_PARTS, Results, write  # noqa: E402
 
 LAB = {

@@ -58,7 +58,7 @@ def test_the_page_for_a_first_class_leads_to_its_grade(copy_course, git, run, sa
     type_in("handout")
     type_in("learner", tmp_path / "patina-boxes")
     type_in("judge")
-    results = Results(tmp_path / "class/submissions-boxes")
+    results = Results(tmp_path / "rehearsal/submissions-boxes")
     assert results.column("tested") == {"101": "30"} and "check for null" in results.card("101")
     results.decide("101", why="8")
     type_in("judge again")
