@@ -76,6 +76,19 @@ def test_a_cell_that_an_older_copy_has_cleared_is_named(canvas, results):
     assert 'ada (101): why.md in decisions-1.csv: "8" -> empty' in said and results.gradebook() == {}
 
 
+def test_a_deleted_sheet_is_named_and_its_backup_counts_again(canvas, results):
+    (results.folder / "decisions-1.csv").unlink()
+    assert "changed or cleared: 4." in canvas(ADA | BEN).said and list(results.sheets()) == ["decisions-2.csv"]
+    shutil.copy(results.folder / "backups/2/decisions-1.csv", results.folder)
+    assert canvas(ADA | BEN).gradebook() == GRADES
+
+
+def test_the_sheet_of_another_assignment_is_refused(canvas, results, two_parts):
+    write(two_parts, two_parts.read_text() + two_parts.read_text().replace("[one]", "[two]"))
+    shutil.copy(results.folder / "decisions-1.csv", canvas(ADA | BEN, name="two").folder)
+    assert "belongs to another assignment" in canvas(ADA | BEN, name="two", status=2).said
+
+
 def test_two_graders_who_differ_are_both_named(canvas, results):
     canvas(ADA | BEN, "--sheet", "bob")
     results.decide("101", "decisions-bob.csv", why="7", remark="Terse.")
