@@ -62,6 +62,7 @@ class ClassRun {
         grading_(plan, lab, store_, download_, records(), tell) {}
 
   ClassOutcome run(std::vector<HandedIn> submissions) {
+    if (settings_.is_of_older_release) refuse_older_copies(folder_);
     const CsvTable earlier_worksheet = settings_.worksheet;
     remember_options(options_, settings_);
     is_new_worksheet_ = settings_.worksheet != earlier_worksheet;
@@ -69,6 +70,7 @@ class ClassRun {
     store_download(std::move(submissions));
     grading_.forget(keys_for(grading_.learners(), options_.again));
     if (settings_.is_of_older_release) convert();
+    remove_older_sheet(folder_);
     SheetFiles files;
     ClassResults results = graded(files);
     const ImportPlan plan = import_plan(options_, settings_);
