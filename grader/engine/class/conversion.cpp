@@ -6,6 +6,7 @@
 #include <grader/engine/class/class_log.hpp>
 #include <grader/engine/class/new_sheets.hpp>
 #include <grader/engine/class/older_uploads.hpp>
+#include <grader/engine/class/outputs.hpp>
 #include <grader/report/printable.hpp>
 
 #include <fmt/ranges.h>
@@ -43,6 +44,17 @@ void write_converted(const fs::path& folder, const Sheet& sheet) {
   if (sheet.table.size() == 1) return;
   write_synced(record, bytes);
   write_synced(folder / sheet.name, bytes);
+}
+
+// That version did not list its outputs, so nothing tells whether they were edited.
+OutputFiles outputs_of_0_2_0(const fs::path& folder, const OlderLedger& ledger) {
+  std::set<std::string> names = {"results.csv", "index.html", "canvas.csv", "moodle.csv",
+                                 "blackboard.csv"};
+  for (const auto& [key, row] : ledger.rows) names.insert("reports/" + row.learner.report);
+  OutputFiles files;
+  for (const std::string& name : names)
+    if (fs::is_regular_file(folder / name)) files[name] = read_text(folder / name);
+  return files;
 }
 
 // Some rows were published under the name of a file, before the grader knew the platform's ids.
@@ -111,7 +123,7 @@ class Conversion {
     add_row(entries_, row.learner, stamp, fresh);
   }
 
-  std::vector<std::string> finish(const std::set<std::string>& dropped) const {
+  [[nodiscard]] std::vector<std::string> finish(const std::set<std::string>& dropped) const {
     const fs::path& folder = older_.folder;
     write_converted(folder, entries_);
     write_converted(folder, pins_);
@@ -245,10 +257,8 @@ std::vector<std::string> convert_older_folder(const OlderFolder& older) {
       read_older_ledger(folder, older.plan.encoding,
                         assignment != nullptr ? assignment->written : std::vector<WrittenPart>());
   ClassSettings& settings = older.settings;
-  if (settings.written.empty()) {  // 0.2.0 did not list its outputs
-    for (const char* name : {"canvas.csv", "moodle.csv", "blackboard.csv"}) settings.written[name];
-    for (const auto& [key, row] : ledger.rows) settings.written["reports/" + row.learner.report];
-  }
+  const OutputFiles unlisted =
+      settings.written.empty() ? outputs_of_0_2_0(folder, ledger) : OutputFiles();
   follow_entries(older.download, ledger);
   Conversion conversion(older, older.judge_download(ledger.dropped));
   if (bytes_if_any(folder / older_sheet) != sheet)
@@ -263,6 +273,8 @@ std::vector<std::string> convert_older_folder(const OlderFolder& older) {
   std::vector<std::string> told = conversion.finish(ledger.dropped);
   write_log(folder / log_file, log);
   settings.lines_told = settings.lines_at_worksheet = log.lines().size();
+  for (const auto& [name, bytes] : unlisted) keep_in_old(folder, name, bytes);
+  settings.written.merge(hashes_of(unlisted));
   keep_in_old(folder, "published.json", read_text(folder / settings_file));
   if (sheet) keep_in_old(folder, older_sheet, *sheet);
   keep_in_old(folder, "conversion.txt", fmt::format("{}\n", fmt::join(told, "\n")));

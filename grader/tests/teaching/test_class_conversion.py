@@ -11,19 +11,21 @@ import shutil
 
 import pytest
 
-from classroom import GOOD, LEAKS, OWN_BOX, QUESTIONS, ROOT, Results, csv_of, replace, write, zip_of
+from classroom import GOOD, OWN_BOX, QUESTIONS, ROOT, Results, csv_of, participant, replace, write, zip_of
 
 DATA = ROOT / "grader/tests/data"
 ANSWER = "旧的值最后才被销毁，因为新的值可能还在使用它。".encode("gbk")
+OWN_FINGERPRINT = "5a42b501ec04e4dd66b73e0217a82f18a5f609037e14b7b6ce5db8d10dadaa84"  # as 0.4.0 has stored it
 WHY, DRAW = "written = why.md, 10\n", "written = draw.md, 10\n"
 
 # For each stored class, its assignment and its last download. The release that the folder is named after wrote it.
 #   0.4.0  --drop 1a.03
 #   0.5.0  102 had the score 0, which from-assistant.csv still has. 0.6.0 is alike
 #   0.7.0  103 has replaced the answer "So.", and its points are held. In 0.7.0-gbk, the encoding was guessed
+#   0.7.0-moodle  11 had 6 points before 6.5; 12 was late; 13 has `keep`; 14 has left; 15 is an accepted draft
 CLASSES = {
-    "0.2.0": (None, {"b_102_5002_box.hpp": LEAKS, "e_105_text.html": ""}),
-    "0.3.0": (None, {"b_102_5002_box.hpp": LEAKS, "e_105_text.html": ""}),
+    "0.2.0": (None, {"b_102_5002_box.hpp": OWN_BOX, "e_105_text.html": ""}),
+    "0.3.0": (None, {"b_102_5002_box.hpp": OWN_BOX, "e_105_text.html": ""}),
     "0.4.0": ("1a = 30\n" + WHY, {
         **{f"{who}_10{n}_500{n}_box.hpp": OWN_BOX for n, who in enumerate("abcde", 1)},
         "a_101_6001_why.md": QUESTIONS + "\r\nÇa va.\r\n", "b_102_6002_essay.pdf": "%PDF",
@@ -39,6 +41,8 @@ CLASSES = {
         "b_102_5002_one.zip": zip_of({"第一版/box.hpp": OWN_BOX, "最终版/box.hpp": OWN_BOX + "int last;\n"}, "gbk"),
         "c_103_5003_box.hpp": OWN_BOX, "c_103_6003_why.md": "So."}),
     "0.7.0-gbk": (WHY, {"张三/回答.md": ANSWER, "谢强/回答.md": ANSWER}),
+    "0.7.0-moodle": (WHY, {f"{who}_assignsubmission_file/why.md": "Else." if who == "Cleo_13" else "So."
+                           for who in ("Ada_11", "Ben_12", "Cleo_13", "Eve_15")}),
 }
 
 
@@ -54,6 +58,8 @@ class Older(Results):
         shutil.copytree(self.before.folder, self.folder)
         if plan:
             write(teacher, {"assignments.ini": "[one]\n" + plan, "why.md": QUESTIONS, "draw.md": "Draw the heap.\n"})
+        else:  # 102 handed in a variant of the reference of that time, which got the same points as OWN_BOX
+            self.edit_ledger(lambda ledger, rows: rows["102"].update(submission=OWN_FINGERPRINT))
 
     def run(self, *words, status=0):
         self.said = self.run_grader(*self.words, *words, status=status).stdout
@@ -89,14 +95,14 @@ def older(grade, small_course, teacher, tmp_path):
 
 @pytest.mark.parametrize("version", CLASSES)
 def test_a_stored_class_keeps_its_grades_and_is_converted_once(older, version):
-    results = older(version).run()
-    before = results.before
-    assert results.scores == before.scores and "Pinned grades: 0" in results.said
+    results = older(version)
+    before, files = results.before, results.files()
+    assert results.run().scores == before.scores and "Pinned grades: 0" in results.said
     assert version == "0.2.0" or results.column("remark") == before.column("remark")
-    assert version == "0.2.0" or results.gradebook() == before.gradebook()
-    assert (results.folder / "edited").exists() == (version == "0.2.0")
-    for file in (before.folder / "records/published.json", *before.folder.glob("decisions.csv")):
-        assert (results.folder / "old" / file.name).read_bytes() == file.read_bytes()
+    assert version in ("0.2.0", "0.7.0-moodle") or results.gradebook() == before.gradebook()
+    assert not (results.folder / "edited").exists()
+    for file in files.keys() & {results.folder / "records/published.json", results.folder / "decisions.csv"}:
+        assert (results.folder / "old" / file.name).read_bytes() == files[file]
     assert json.loads((results.folder / "records/published.json").read_text())["format"] > 1
     sheets = results.sheets()
     assert "decisions.csv" not in sheets and ("decisions-drop.csv" in sheets) == (version == "0.4.0")
@@ -106,9 +112,9 @@ def test_a_stored_class_keeps_its_grades_and_is_converted_once(older, version):
 def test_the_outputs_of_0_2_0_are_set_aside_and_its_reports_name_the_dropped_tests(older):
     results = older("0.2.0")
     report = results.folder / "reports/b_102.txt"
-    write(report, report.read_text() + "Dropped tests, which count for nobody: 1a.02\n")
+    write(report, report.read_text() + "Dropped tests, which count for nobody: 1a.03\n")
     assert results.run().column("tested")["102"] == "15" and results.scores["102"] == "10"
-    assert (results.folder / "edited/1/canvas.csv").exists() and not (results.folder / "canvas.csv").exists()
+    assert (results.folder / "old/canvas.csv").exists() and not (results.folder / "canvas.csv").exists()
 
 
 def test_a_row_under_the_name_of_a_file_follows_its_learner(older):
@@ -195,6 +201,17 @@ def test_a_grade_that_was_exported_once_is_not_taken_for_an_appeal(older, tmp_pa
     assert results.run("--roster", roster, status=1).gradebook() == {"102": "9"}
 
 
+def test_moodles_copy_of_an_earlier_comment_is_replaced_and_a_foreign_status_is_accepted(older, tmp_path):
+    results = older("0.7.0-moodle")
+    rows = [participant(11, "Ada", grade="6.00", comment="6 of 10 points. R&amp;D", top=10),
+            participant(12, "Ben", grade="7.00", comment="See me", top=10), participant(13, "Cleo", top=10),
+            participant(15, "Eve", top=10)]
+    sheet = write(tmp_path / "sheet.csv", csv_of(rows).replace(b"Identifier", b"ID"))
+    assert results.run("--worksheet", sheet).scores == results.before.scores
+    comments = [row["Feedback comments"] for row in results.table("moodle.csv")]
+    assert comments[:2] == ["6.5 of 10 points. R&amp;D", "See me"] and len(comments) == 4
+
+
 def test_points_follow_their_part_when_the_parts_are_reordered(older):
     results = older("0.6.0")
     write(results.plan, "[one]\n" + DRAW + WHY)
@@ -254,7 +271,8 @@ def killed(run, strace, root, small_course):
     def run_until(results, rename):
         calls = "?rename,?renameat,?renameat2"
         done = run(strace, "-o", os.devnull, "-e", f"trace={calls}", "-e", f"inject={calls}:signal=KILL:when={rename}",
-                   root / "build/grader/grader", *results.words, env={"PATINA_ROOT": small_course}, status=None)
+                   root / "build/grader/grader", *results.words, env={"PATINA_ROOT": small_course}, cwd=small_course,
+                   status=None)
         assert done.returncode not in (0, 1, 2)
         return json.loads((results.folder / "records/published.json").read_text())["format"] == 1
 
