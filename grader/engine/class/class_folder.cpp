@@ -63,11 +63,12 @@ class ClassRun {
 
   ClassOutcome run(std::vector<HandedIn> submissions) {
     if (settings_.is_of_older_release) refuse_older_copies(folder_);
-    const CsvTable earlier_worksheet = settings_.worksheet;
+    const ClassSettings earlier = settings_;
     remember_options(options_, settings_);
-    is_new_worksheet_ = settings_.worksheet != earlier_worksheet;
+    is_new_worksheet_ = settings_.worksheet != earlier.worksheet;
     unlisted_ = mark_download(options_, settings_, submissions);
-    store_download(std::move(submissions));
+    store_download(std::move(submissions),
+                   !is_new_worksheet_ && settings_.worksheet_saved == earlier.worksheet_saved);
     grading_.forget(keys_for(grading_.learners(), options_.again));
     if (settings_.is_of_older_release) convert();
     remove_older_sheet(folder_);
@@ -93,7 +94,7 @@ class ClassRun {
  private:
   [[nodiscard]] fs::path records() const { return folder_ / "records"; }
 
-  void store_download(std::vector<HandedIn> submissions) {
+  void store_download(std::vector<HandedIn> submissions, bool is_same_worksheet) {
     std::vector<StoredUpload> fresh;
     for (HandedIn& one : submissions) {
       StoredUpload upload = store_.identify(plan_.course, settings_.assignment, one);
@@ -101,7 +102,7 @@ class ClassRun {
       if (!store_.all().contains(upload.stamp)) fresh.push_back(std::move(upload));
     }
     // An earlier worksheet can't tell whether a new upload is late.
-    if (!fresh.empty() && !settings_.worksheet.empty() && options_.worksheet.empty() &&
+    if (!fresh.empty() && !settings_.worksheet.empty() && is_same_worksheet &&
         !settings_.is_of_older_release)
       throw UsageError(say("class.worksheet-earlier", fresh.front().learner.label()));
     for (const StoredUpload& upload : fresh)

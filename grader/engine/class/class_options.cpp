@@ -59,6 +59,8 @@ void remember_options(const TermOptions& options, ClassSettings& settings) {
     if (!std::filesystem::exists(options.worksheet))
       throw UsageError(say("class.no-worksheet", options.worksheet));
     sheet = read_worksheet(options.worksheet, heading, options.encoding);
+    settings.worksheet_saved =
+        std::filesystem::last_write_time(options.worksheet).time_since_epoch().count();
   }
   if (!sheet.empty() && column_in(sheet.front(), heading) == sheet.front().size())
     throw UsageError(say("class.bad-worksheet", heading));

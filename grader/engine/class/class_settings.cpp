@@ -17,7 +17,8 @@ constexpr int settings_format = 2;
 }  // namespace
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClassSettings, assignment, names, written, platform, column, due,
-                                   worksheet, roster, lines_told, lines_at_worksheet)
+                                   worksheet, worksheet_saved, roster, lines_told,
+                                   lines_at_worksheet)
 
 bool has_settings(const std::filesystem::path& folder) {
   std::error_code unreadable;

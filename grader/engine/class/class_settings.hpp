@@ -33,6 +33,7 @@ struct ClassSettings {
   std::string column;
   std::string due;
   CsvTable worksheet;
+  std::int64_t worksheet_saved = 0;  // its file's time, which tells a new download of it
   CsvTable roster;
 
   // Counts of the log's lines: those that a finished run has printed, and those up to the end of
