@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Old copies, old downloads, changed assignments and other mishaps of a term give no wrong grade. Nearly all tests use an
-assignment without tasks, so nothing is compiled.
+"""Old copies, old downloads, changed assignments and other mishaps of a term give no wrong grade. Nearly all tests
+use an assignment without tasks, so nothing is compiled.
 """
 
 import os
