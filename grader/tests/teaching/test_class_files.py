@@ -54,7 +54,7 @@ def test_numbered_names_are_not_joined_unasked(judge, tmp_path, form):
     source = write(tmp_path / "in", {form.format(number): DOCX for number in range(3)})
     assert "--plain" in judge(source, status=2).said
     assert len(judge(source, "--plain").scores) == 3
-    assert len(judge(source, "--for", "canvas").scores) == 1
+    assert len(judge(source, "--for", "canvas", "-o", tmp_path / "out", into=tmp_path / "out").scores) == 1
 
 
 def test_an_unknown_platform_gets_a_row_for_each_entry(judge, tmp_path):
