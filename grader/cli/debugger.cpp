@@ -7,6 +7,7 @@
 #include <grader/engine/build/packages.hpp>
 #include <grader/engine/build/test_programs.hpp>
 #include <grader/engine/judge/base.hpp>
+#include <grader/engine/os/laptop.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/tools/debug.hpp>
 
@@ -28,7 +29,8 @@ void start_debugger(Context& context, const Request& request, const TestResult& 
   const std::vector<std::string> command = debug_command(plan, program, test.id);
   fmt::print("{}\n", plan.sentence);
   if (only_prints || !context.is_interactive()) {
-    fmt::print("{}\n", shell_words(command));
+    const bool is_native = os::laptop_root().empty();
+    fmt::print("{}\n", is_native ? shell_words(command) : say("debug.in-container", test.id));
     return;
   }
   std::fflush(stdout);

@@ -11,6 +11,7 @@
 #include <grader/cli/progress.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/build/build.hpp>
+#include <grader/engine/os/laptop.hpp>
 #include <grader/engine/os/os.hpp>
 
 #include <memory>
@@ -54,7 +55,8 @@ void demo(Context& context, const DemoOptions& options) {
     return;
   }
   std::vector<std::string> command = {built.programs.at(target).program.string(), "demo"};
-  if (options.is_build_only) return deliver(command.front() + "\n", "");
+  if (options.is_build_only)
+    return deliver((os::laptop_root().empty() ? command[0] : say("demo.in-container")) + "\n", "");
   if (options.has_zones) command.emplace_back("--zones");
   if (!options.keep.empty()) command.insert(command.end(), {"--keep", options.keep});
   if (!options.script.empty()) command.insert(command.end(), {"--script", options.script});

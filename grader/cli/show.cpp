@@ -22,7 +22,6 @@
 
 #include <fmt/format.h>
 
-#include <cstdlib>
 #include <memory>
 #include <optional>
 
@@ -133,11 +132,9 @@ void show(Context& context, ShowOptions& options) {
   const auto page = std::filesystem::path(".grader") / "show" /
                     ((is_known ? capsule.test : std::string("capsule")) + ".html");
   write_text(context.root / page, show_page(capsule, course));
-  const char* const host_root = std::getenv("PATINA_HOST_ROOT");  // outside our container
-  const auto shown = (host_root != nullptr ? host_root : context.root) / page;
   const bool has_drawing = is_simulated(capsule) || !draw(capsule).lanes.empty();
   fmt::print("{}\n", say(has_drawing ? "show.written" : "show.no-drawing", capsule.test,
-                         capsule.verdict, shown.string()));
+                         capsule.verdict, (context.root / page).string()));
   fmt::print("{}", run->state);
   if (const std::string step = step_command(capsule, course); !step.empty())
     fmt::print("{}\n", say("step.offer", step));

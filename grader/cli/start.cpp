@@ -7,6 +7,7 @@
 #include <grader/course/machine_error.hpp>
 #include <grader/course/text.hpp>
 #include <grader/course/translation.hpp>
+#include <grader/engine/os/laptop.hpp>
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -66,6 +67,7 @@ void declare_general_options(Arguments& arguments, Context& context) {
 
 int run_guarded(int (*program)(int, char**), int count, char** words) {
   try {
+    os::print_laptop_paths();
     return program(count, words);
   } catch (const UsageError& error) {
     print_error(error.what());

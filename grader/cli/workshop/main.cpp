@@ -8,6 +8,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/machine_error.hpp>
 #include <grader/course/translation.hpp>
+#include <grader/engine/os/laptop.hpp>
 #include <grader/workshop/commands.hpp>
 #include <grader/workshop/http.hpp>
 #include <grader/workshop/step.hpp>
@@ -108,6 +109,7 @@ int run_command(int count, char** words) {
 
 int main(int count, char** words) {
   try {
+    grader::os::print_laptop_paths();
     return grader::workshop::run_command(count, words);
   } catch (const grader::UsageError& error) {
     fmt::print(stderr, "{}\n", grader::translated(error.what()));

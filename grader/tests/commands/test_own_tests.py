@@ -42,6 +42,8 @@ def test_they_change_no_grade(course, grade):
     assert all(test["verdict"] == "PASS" for test in results_of(grade("run", "1a", "--format", "json", course=course)))
     assert "not part of a grade" in grade("run", "mine", "--format", "json", course=course, status=2).stderr
     assert "_own_" in grade("debug", "1a.my1", "--print", course=course).stdout
+    in_container = grade("debug", "1a.my1", "--print", course=course, env={"PATINA_HOST_ROOT": "/Users/me/patina"})
+    assert "_own_" not in in_container.stdout and "./grade debug 1a.my1" in in_container.stdout
     assert "0 of 1 pass" in grade("run", "mine", "--tree", "solutions", course=course, status=1).stdout
 
 
