@@ -94,7 +94,7 @@ FetchedCourse Clone::fetch(const std::string& from) {
   };
   // Fall back to `main`, because a bare repository's HEAD may name a branch that was never pushed.
   if (!get(wanted) && !get("main"))
-    throw UsageError(say("update.not-fetched", fetched.address, read_text(scratch_ / "stderr")));
+    throw UsageError(why_not_fetched(fetched.address, root_, read_text(scratch_ / "stderr")));
   fetched.commit = value({"rev-parse", "FETCH_HEAD^{commit}"});
   fetched.base = value({"merge-base", "HEAD", fetched.commit});
   if (fetched.base.empty()) throw UsageError(say("update.unrelated", fetched.address));

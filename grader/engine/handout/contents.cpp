@@ -8,6 +8,7 @@
 #include <grader/engine/handout/blank_helper.hpp>
 #include <grader/engine/handout/contents.hpp>
 #include <grader/engine/handout/course_files.hpp>
+#include <grader/engine/handout/dead_links.hpp>
 #include <grader/engine/handout/open_regions.hpp>
 #include <grader/engine/handout/own_pages.hpp>
 #include <grader/engine/handout/withholding.hpp>
@@ -129,6 +130,7 @@ std::vector<HandoutFile> contents_of(const Course& course, const HandoutPlan& pl
   if (plan.workshop != nullptr || !plan.given.empty() || !plan.given_tasks.empty())
     files.push_back({given_tasks_file, given_tasks(course, plan)});
   if (plan.workshop != nullptr) files.push_back({evening_file, plan.workshop->id + "\n"});
+  unlink_missing_files(course.root, files);
   std::sort(files.begin(), files.end(),
             [](const HandoutFile& a, const HandoutFile& b) { return a.path < b.path; });
   return files;

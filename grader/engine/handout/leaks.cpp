@@ -7,6 +7,7 @@
 #include <grader/engine/handout/assignment_files.hpp>
 #include <grader/engine/handout/course_files.hpp>
 #include <grader/engine/handout/leaks.hpp>
+#include <grader/engine/os/laptop.hpp>
 
 #include <algorithm>
 #include <cctype>
@@ -19,6 +20,8 @@ constexpr std::size_t lines_of_a_short_region_min = 3;
 constexpr std::size_t prose_lines = 3;  // in a row, of a teacher's file
 constexpr std::size_t letters_min = 6;
 constexpr std::size_t tag_max = 10;  // a test's id is shorter
+constexpr std::string_view folders_of_images[] = {"/autograder/source/", "/home/learner/",
+                                                  "/opt/patina/", "/opt/test-runner/"};
 
 // Without blanks at its ends and doubled ones; empty if it says too little to count.
 std::string essence(const std::string& line) {
@@ -68,10 +71,24 @@ std::vector<std::string> passages_of(const std::vector<EssentialLine>& lines, st
   return passages;
 }
 
+// How a teacher's file may spell the path of the course's folder. A path that the course's own
+// files use, such as /course, reveals nothing about the teacher, so it is no secret.
+std::vector<std::string> spellings_of_root(const Course& course) {
+  std::string folder = (os::laptop_root().empty() ? course.root.string() : os::laptop_root()) + "/";
+  const bool has_drive = folder.find(':') == 1;  // C:/Users, which Git Bash calls /c/Users
+  if (has_drive) folder.erase(0, 2);
+  const bool is_top_level = std::ranges::count(folder, '/') <= 2;
+  if (is_top_level || std::ranges::count(folders_of_images, folder) > 0) return {};
+  std::vector<std::string> spellings = {folder};
+  std::ranges::replace(folder, '/', '\\');
+  if (has_drive) spellings.push_back(folder);
+  return spellings;
+}
+
 }  // namespace
 
 Secrets::Secrets(const Course& course, const HandoutPlan& plan)
-    : folder_(course.root.string() + "/") {
+    : folders_(spellings_of_root(course)) {
   for (const Region& region : blank_regions(course, plan)) add_code(region.body, region.task);
   for (const std::string& id : plan.given_tasks) allow_code_of(course, *course.task(id));
   for (const Lab& lab : course.labs)
@@ -136,7 +153,8 @@ std::vector<std::string> Secrets::leaks_in(const std::string& path, std::string_
   std::vector<std::string> leaks;
   if (const std::string file = teachers_file_in(path, text); !file.empty())
     leaks.push_back(say("handout.leak-private", path, file));
-  if (has(text, folder_)) leaks.push_back(say("handout.leak-folder", path, folder_));
+  for (const std::string& folder : folders_)
+    if (has(text, folder)) leaks.push_back(say("handout.leak-folder", path, folder));
   for (std::size_t at = text.find('['); at != text.npos; at = text.find('[', at + 1)) {
     const std::string_view tag = text.substr(at + 1, text.substr(at + 1, tag_max).find(']'));
     if (tag.size() < tag_max && hidden_.contains(std::string(tag)) && !is_example(path, tag))

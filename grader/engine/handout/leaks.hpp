@@ -37,7 +37,7 @@ class Secrets {
 
   std::unordered_map<std::string, std::string> code_;  // lines in a row: where they come from
   std::set<std::string> hidden_;                       // tests
-  std::string folder_;                                 // the course's own
+  std::vector<std::string> folders_;                   // the course's own, in each spelling
   std::map<std::string, std::string> teachers_texts_;     // whole: which file has it
   std::map<std::string, std::string> teachers_passages_;  // lines in a row: likewise
   std::set<std::string> edited_;  // by the teacher. The others may be quoted in teacher/

@@ -5,6 +5,7 @@
 #include <grader/course/machine_error.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/handout/repository.hpp>
+#include <grader/engine/os/laptop.hpp>
 #include <grader/engine/os/os.hpp>
 
 namespace grader {
@@ -80,7 +81,23 @@ void fetch_repository(const std::string& from, const fs::path& folder) {
   const os::Completed done = os::run_process(
       {{"git", "clone", "--quiet", "--depth=1", "--", from, folder.string()}, {}, {}, {}});
   if (!done.was_started) throw UsageError(say("handout.no-git"));
-  if (done.status != 0) throw UsageError(say("update.not-fetched", from, done.output));
+  if (done.status != 0) throw UsageError(why_not_fetched(from, fs::current_path(), done.output));
+}
+
+// For git, an address is remote if it has a colon before its first slash (git-fetch(1), GIT URLS).
+// C:/Users has one too, but is a folder of a Windows laptop.
+std::string why_not_fetched(std::string address, const fs::path& base,
+                            const std::string& git_says) {
+  const bool is_native = os::laptop_root().empty();
+  if (address.starts_with("file://")) address.erase(0, std::string_view("file://").size());
+  const std::size_t colon = address.find(':');
+  const bool has_drive = colon == 1 && address.find_first_of("/\\") == 2;
+  if (colon < address.find('/') && !has_drive)
+    return say("update.not-fetched", address, git_says) +
+           (is_native ? "" : say("update.no-credentials"));
+  std::error_code unreadable;
+  if (fs::exists(base / address, unreadable)) return say("update.no-repository", address, git_says);
+  return say(is_native ? "update.no-folder" : "update.not-mounted", address);
 }
 
 void switch_to_main(const fs::path& folder) {

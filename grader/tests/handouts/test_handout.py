@@ -12,6 +12,7 @@ from bare_root import BareRoot
 from course_files import BOX, ROOT, append, commands_of, copy_into, edit, solve, write_script
 
 FULL_COURSE_ONLY = r"grade (solution|demo)|--(tree|base) solutions|any (order|lab)|the reference|@[A-Z]+@"
+LAPTOP = "/Users/me/My Courses/patina"
 
 
 @pytest.fixture
@@ -59,7 +60,10 @@ def test_a_class_gets_its_handout_its_fixes_and_complete_labs(course, teach, git
         text = page.read_text()
         assert not re.search(FULL_COURSE_ONLY, text)
         assert "./grade submit 01" in text
-        assert [link for link in re.findall(r"\]\(([^):# ]*)[#)]", text) if not (page.parent / link).exists()] == []
+    for page in mine.glob("**/*.md"):
+        links = re.findall(r"\]\(([\w./-]*)[#)]", re.sub(r"(?s)```.*?```|`[^`]*`", "", page.read_text()))
+        assert [link for link in links if not (page.parent / link).exists()] == [], page
+    assert "[=](auto&)" in texts(mine, "docs/book/01-*/*.md"), "code is no link"
     begin_work(mine)
     box = mine / "labs" / BOX
 
@@ -195,3 +199,83 @@ def test_a_handout_is_enough_on_bare_debian(course, teach, run, scratch):
     assert "my own words" in (mine / "labs" / BOX).read_text()
     assert "A better sentence." in (mine / "docs/student.md").read_text()
     assert re.search("1a.01 *PASS", learner("run 1a"))
+
+
+@pytest.fixture
+def on_laptop(course, git, grade):
+    """Runs the grader with the variables of ./grade's container. The course's build/ is the volume."""
+    git(course, "add", "-A")
+    git(course, "commit", "-qm", "The course")
+    outputs = course.parent / "laptop/build"
+    (outputs / "submit").mkdir(parents=True)
+    (course / "build").mkdir()
+    (course / "build/submit").symlink_to(outputs / "submit")
+
+    def run_grader(*words, laptop=LAPTOP, env=None, **options):
+        variables = {"PATINA_HOST_ROOT": laptop, "PATINA_VOLUME": course / "build", "PATINA_OUTPUTS": outputs}
+        return grade(*words, course=course, env={**variables, **(env or {})}, merged=True, **options).stdout
+
+    return run_grader
+
+
+def test_a_container_prints_the_laptops_paths(course, on_laptop):
+    """An unknown command is quoted in the error, so it shows what becomes of any text."""
+    outputs = course.parent / "laptop/build"
+    for text, printed in [(f"{course}", LAPTOP), (f"in {course}.", f"in {LAPTOP}."),
+                          (f"({course}/a b/c) {course}/d", f"({LAPTOP}/a b/c) {LAPTOP}/d"),
+                          (f"{course}/build/submit/1.zip", f"{LAPTOP}/build/submit/1.zip"),
+                          (f"{course}/build/submit。", f"{LAPTOP}/build/submit。"),
+                          (f"\033[1;31m{outputs}/x", f"\033[1;31m{LAPTOP}/build/x"), (f"：{course}/x", f"：{LAPTOP}/x"),
+                          ("x " * 9000 + f"{course}/x " * 300, "x " * 9000 + f"{LAPTOP}/x " * 300),
+                          (f"{course}/build/plain/x", None), (f"{course}-2/x", None), (f"/form{course}/x", None),
+                          (f"/课程{course}/x", None), (f"http:/{course}/x", None), (f"~{course}/x", None)]:
+        assert f'"{printed or text}"' in on_laptop(text, status=2)
+    assert f"{LAPTOP}/docs" in on_laptop("handout", "docs", "--through", "01", status=2)
+    assert f"cd {LAPTOP}/mine" in on_laptop("handout", course / "mine", "--through", "01")
+
+
+def test_a_handout_from_a_container_has_no_path_of_the_laptop(course, on_laptop):
+    for laptop, page, written in [(LAPTOP, "docs/student.md", LAPTOP + "/key"),
+                                  ("C:/Users/me/term", "docs/courses.md", r"C:\Users\me\term\key")]:
+        append(course / page, written)
+        said = on_laptop("handout", course.parent / "mine", "--through", "01", laptop=laptop, status=1)
+        assert re.findall(r"(\S+) holds the path of your own folder", said) == [page]
+
+
+def test_a_course_at_the_containers_path_makes_a_handout_with_the_containers_files(course, git, run, may_mount):
+    """The root is a new tmpfs with this machine's folders in it, so that /course is made only in the namespace."""
+    (course / "grader/cmake/image.txt").write_text("registry.example/school/patina:1\n")
+    git(course, "add", "-A")
+    home = course.parent
+    (home / "root").mkdir()
+    run("unshare", "--mount", "sh", "-ec", """mount -t tmpfs none root
+        for top in usr bin lib lib64 etc dev proc; do
+          [ ! -d /$top ] || { mkdir root/$top; mount --rbind /$top root/$top; }
+        done
+        mkdir root/course root/out root/tmp; mount --bind course root/course; mount --bind . root/out; cp "$0" root/
+        chroot root sh -c 'cd /course && /grader handout /out/mine --through 01'""", ROOT / "build/grader/grader",
+        cwd=home)
+    for file in [course / "Containerfile", *course.glob("grader/cmake/*"), *course.glob(".devcontainer/*")]:
+        assert (home / "mine" / file.relative_to(course)).read_bytes() == file.read_bytes()
+
+
+def test_update_commits_with_the_name_that_the_container_is_given(course, git, on_laptop):
+    newer = course.parent / "newer"
+    git(course, "clone", "-q", ".", newer)
+    append(newer / "docs/student.md", "A better sentence.")
+    git(newer, "commit", "-qam", "Newer")
+    begin_work(course)
+    on_laptop("update", newer, env={"GIT_AUTHOR_NAME": "Learner", "GIT_COMMITTER_NAME": "Learner"})
+    assert git(course, "log", "--first-parent", "-2", "--format=%an %cn") == "Learner Learner\n" * 2
+
+
+def test_update_blames_the_network_only_for_a_remote_address(course, git, on_laptop):
+    git(course, "remote", "add", "origin", "nowhere")
+    git(course, "config", "protocol.allow", "never")  # so that git contacts nobody
+    git(course, "config", "protocol.file.allow", "always")
+    for origin, advice in [("/Users/me/absent", './grade update "/Users/me/absent"'), ("../absent", "cannot see"),
+                           ("file:///absent", './grade update "/absent"'), ("C:/Users/me/absent", "cannot see"),
+                           ("../laptop", "Name a clone"), ("https://git.example/patina", "credentials")]:
+        git(course, "remote", "set-url", "origin", origin)
+        said = on_laptop("update", status=2)
+        assert advice in said and ("network" in said) == origin.startswith("https")

@@ -157,7 +157,7 @@ TEST_CASE("update: without a course to fetch, nothing changes") {
   const Desk desk;
   desk.work();
   desk.in_mine("git remote set-url origin ../absent");
-  CHECK(has(desk.refusal(), "your network"));
+  CHECK(has(desk.refusal(), "no such folder"));
   desk.in_mine("git remote remove origin");
   CHECK(has(desk.refusal(), "no remote"));
   desk.sh("git init -q other; git -C other commit -q --allow-empty -m other");
