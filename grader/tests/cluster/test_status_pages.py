@@ -4,7 +4,10 @@
 """What a node's HTTP port shows: no keys if the node has a password, and the same cluster as `patina status`."""
 
 import json
+import os
 import re
+import subprocess
+import sys
 
 import pytest
 from real_nodes import Nodes, wait_until
@@ -60,3 +63,53 @@ def test_the_page_and_status_show_a_region_that_neither_this_node_nor_the_placem
         wait_until(lambda: "no leader is known" in nodes.ask(observer, "STATUS"))
         warnings = json.loads(nodes.page(observer, "/status"))["warnings"]
         assert warnings and set(warnings) <= set(nodes.ask(observer, "STATUS").splitlines())
+
+
+@pytest.fixture
+def private_network(run, need):
+    """The words that start a command in a network namespace of its own, where only loopback exists."""
+    words = ["unshare", "--map-root-user", "--net", "sh", "-c", f'{need("ip")} link set lo up && exec "$@"', "sh"]
+    if run(*words, "true", status=None).returncode != 0:
+        pytest.skip("this user may not make a network namespace")
+    return words
+
+
+def test_in_a_container_the_demo_relays_the_ports_that_it_prints(patina, run, need, private_network):
+    def beside_demo(*words, **options):
+        return run("nsenter", f"--target={demo.pid}", "--user", "--net", "--preserve-credentials", *words, **options)
+
+    # Like a published port, 127.0.0.9 does not reach a socket that listens on 127.0.0.1.
+    def redis(port, *words, **options):
+        return beside_demo(need("redis-cli"), "-h", "127.0.0.9", "-p", port, *words, timeout=60, **options).stdout
+
+    def say(line, last_words):
+        print(line, file=demo.stdin, flush=True)
+        text = ""
+        while last_words not in text:
+            text += demo.stdout.readline() or pytest.fail(f"the demo has ended: {text}")
+        return text
+
+    with subprocess.Popen([*private_network, patina, "demo"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
+                          env={**os.environ, "PATINA_DEMO_PORTS": "7500"}) as demo:
+        assert re.findall(r"-p (\d+) +http://127.0.0.1:(\d+)", say("", "Type help")) == [
+            ("7501", "7511"), ("7502", "7512"), ("7503", "7513")]
+        value = "".join(map(str, range(50000)))
+        assert redis(7501, "-x", "SET", "key", input=value) == "OK\n"
+        assert redis(7503, "GET", "key") == value + "\n"
+        assert "PONG" not in redis(6381, "PING", status=1), "a node listens beyond 127.0.0.1"
+        fetch = ("import http.client; page = http.client.HTTPConnection('127.0.0.9', 7512);"
+                 "page.request('GET', '/', headers={'Host': '127.0.0.1:7512'}); print(page.getresponse().status)")
+        assert beside_demo(sys.executable, "-c", fetch).stdout == "200\n"
+        say("kill 2", "brings it back")
+        assert "PONG" not in redis(7502, "PING", status=1)
+        say("start 2", "node 2")
+        wait_until(lambda: redis(7502, "PING", status=None) == "PONG\n")
+        assert "port 7501" in beside_demo(patina, "demo", env={"PATINA_DEMO_PORTS": 7500}, status=2).stderr
+    assert demo.returncode == 0
+
+
+def test_the_demo_prints_no_port_that_is_not_published(patina, run):
+    printed = run(patina, "demo", env={"PATINA_HOST_ROOT": "/Users/me/patina"}, timeout=120).stdout
+    assert "does not publish their ports" in printed and "127.0.0.1" not in printed
+    for base in ("", "seven", "65530"):
+        assert "must be a number" in run(patina, "demo", env={"PATINA_DEMO_PORTS": base}, status=2).stderr

@@ -8,6 +8,7 @@
 #include "ending.hpp"
 #include "processes.hpp"
 #include "prompt.hpp"
+#include "published_ports.hpp"
 #include "zone_layout.hpp"
 
 #include <patina/shell/line_reader.hpp>
@@ -64,12 +65,14 @@ class Folder {
   std::string path_;  // empty: it could not be made
 };
 
-void introduce(const Processes& nodes, bool has_zones) {
+void introduce(const Processes& nodes, const PublishedPorts& ports, bool has_zones) {
   std::cout << (has_zones ? "Six nodes in three zones" : "Three nodes on this machine")
-            << " hold one store. Each speaks to Redis' clients, and has a page:\n";
-  for (int node = 1; node <= nodes.count(); ++node)
-    std::cout << "  node " << node << ": redis-cli -p " << nodes.redis_port(node)
-              << "   http://127.0.0.1:" << nodes.http_port(node)
+            << " hold one store. "
+            << (ports.are_reachable() ? "Each speaks to Redis' clients, and has a page:\n"
+                                      : "This container does not publish their ports.\n");
+  for (int node = 1; node <= nodes.count() && ports.are_reachable(); ++node)
+    std::cout << "  node " << node << ": redis-cli -p " << ports.redis_port(node)
+              << "   http://127.0.0.1:" << ports.http_port(node)
               << (has_zones ? "   " + ZoneLayout::zone_of(node) : "") << "\n";
   std::cout << "Type help to list the commands, or quit.\n" << std::flush;
 }
@@ -99,12 +102,14 @@ int run_demo(const DemoOptions& options) {
     return exit_data;
   }
   if (folder.is_taken()) {
-    std::cerr << "another demo uses " << folder.path()
+    std::cerr << "another demo uses " << options.keep
               << ": end that one, or name another folder with --keep\n";
     return exit_data;
   }
   mind_signals();
   Processes nodes(folder.path(), 3);
+  PublishedPorts ports(nodes);
+  if (!ports.relay_new_nodes()) return exit_usage;
   shell::LineReader lines(is_script ? static_cast<std::istream&>(script) : std::cin);
   Prompt prompt(nodes, lines.is_terminal());
   const bool has_zones = options.has_zones || ZoneLayout::is_kept(nodes);
@@ -116,10 +121,12 @@ int run_demo(const DemoOptions& options) {
       std::cerr << "  node " << node << ": " << nodes.last_sign_of_life(node) << "\n";
     return exit_unreachable;
   }
-  introduce(nodes, has_zones);
+  if (!ports.relay_new_nodes()) return exit_usage;
+  introduce(nodes, ports, has_zones);
   while (const std::optional<std::string> line = lines.read("patina> ")) {
     if (is_script) std::cout << "patina> " << *line << "\n";
     if (!prompt.run(*line)) break;
+    ports.relay_new_nodes();  // the command may have added nodes
   }
   return prompt.exit_code();
 }
