@@ -12,6 +12,12 @@ PATINA_ROOT=$(readlink -f -- "${0%/*}/../..")
 export PATINA_ROOT
 cd "$PATINA_ROOT" || exit 0
 
+# On a Mac or on Windows the grader is in the container's volume, so ./grade has to ask it.
+case $(uname -s) in
+  Linux) ;;
+  *) sh ./grade "--complete=$*" </dev/null 2>/dev/null && exit 0 ;;
+esac
+
 for grader in "build/grader/$(sed -n '1{p;q}' build/.built 2>/dev/null)" "$(sed -n '2{p;q}' build/.installed 2>/dev/null)" \
     build/grader/grader build/grader/learner build/grader/everyday; do
   [ -f "$grader" ] && "$grader" "--complete=$*" 2>/dev/null && exit 0

@@ -101,6 +101,16 @@ def test_offers():
         assert options | {"--color", "--lang", "--version"} == set(offers(verb, "--")), f"the options of {verb}"
 
 
+def test_a_mac_asks_the_grader_in_the_container(monkeypatch):
+    (COPY / "bin").mkdir()
+    write_script(COPY / "bin/uname", "echo Darwin")
+    monkeypatch.setenv("PATH", f"{COPY}/bin:{os.environ['PATH']}")
+    write_script(COPY / "grade", f'exec "{ROOT}/build/grader/grader" "$@"')
+    assert offers("hint", "1")[:2] == ["1a", "1b"] and offers("submit", "")[0] == "01"
+    write_script(COPY / "grade", "exit 75")
+    assert offers("hin") == ["hint"], "without a container, only verbs are offered"
+
+
 def read_until(terminal, pattern):
     output = ""
     while not (found := re.search(pattern, output)):
