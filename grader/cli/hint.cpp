@@ -53,15 +53,17 @@ std::string rung_text(const Task& task, const Rung& rung, const std::set<std::st
   return text + "\n\n";
 }
 
-// The first test of the task that has not passed; null if all have.
+// The first test of the task that has not passed; null if all have. A handout has no hidden tests.
 const Test* test_in_work(const Course& course, LearnerProgress& progress, const Task& task) {
   const auto known = progress.tests();
-  for (const Test* const test : course.tests_of(task)) {
+  std::vector<const Test*> tests = course.tests_of(task);
+  std::erase_if(tests, [&](const Test* test) { return !is_test_here(course, *test); });
+  for (const Test* const test : tests) {
     const auto found = known.find(test->id);
     if (found != known.end() && found->second.last != Verdict::pass) return test;
   }
   // A test that runs only under a sanitizer never has a record.
-  for (const Test* const test : course.tests_of(task)) {
+  for (const Test* const test : tests) {
     const bool is_plain = test->modes.empty() || std::ranges::count(test->modes, "none") > 0;
     if (is_plain && !known.contains(test->id)) return test;
   }

@@ -3,6 +3,7 @@
 
 """./grade hint gives hints for one step of a task, and counts for each step how many hints it has shown."""
 
+import json
 import re
 import sqlite3
 from contextlib import closing
@@ -43,6 +44,20 @@ def test_a_test_gets_three_hints_about_its_own_step(hint, grade, course):
 def test_a_task_gets_the_hints_of_its_first_open_test(hint):
     hints = "".join(hint("2b") for _ in range(3))
     assert "about 2b.01" in hints and "locked-with-sleepers" in hints and "Condvar" not in hints
+
+
+def test_a_hidden_test_that_a_handout_lacks_is_not_the_open_test(hint, course):
+    tests = json.loads((course / "labs/02-concurrency/lab.json").read_text())["tests"]
+    passed = [(test["id"],) for test in tests if test["task"] == "2b" and test["visibility"] == "public"]
+    hint("2b", "--seen")
+    with closing(sqlite3.connect(course / ".grader/progress.sqlite3")) as database, database:
+        database.executemany("INSERT INTO tests VALUES(?, 'PASS', 'PASS', 1, 0)", passed)
+    assert "about 2b.h" in hint("2b")
+    (course / "grader/hidden").rename(course / ".grader/hidden")
+    try:
+        assert "2b.h" not in hint("2b")
+    finally:
+        (course / ".grader/hidden").rename(course / "grader/hidden")
 
 
 def test_rungs_that_an_older_version_has_shown_count_for_every_step(hint, course):
