@@ -2,29 +2,28 @@
 # Copyright The Patina Authors
 
 # A Debian image with the packages that ./grade needs, for laptops without Linux. The course is not in the image: it is
-# mounted at /course. ./grade builds and starts the image (docs/containers.md), and the stage `container` of ./test
-# checks each step.
+# mounted at /course. ./grade builds and starts the image (docs/containers.md), and the stage `podman` of ./test runs it.
 #
 #   podman build -t patina --target course -f Containerfile grader/cmake     docker takes the same arguments
 
 FROM docker.io/library/debian:trixie-slim AS course
 
-COPY . /opt/patina/grader/cmake
+COPY packages.txt /opt/patina/
 # The dev container names more packages here (.devcontainer/devcontainer.json).
 ARG MORE_PACKAGES=""
-RUN export PATINA_ROOT=/opt/patina && . $PATINA_ROOT/grader/cmake/bootstrap.sh && \
-    patina_examine_room && patina_install && \
-    apt-get install -y --no-remove --no-install-recommends \
+RUN apt-get update && \
+    DEBIAN_FRONTEND=noninteractive apt-get install -y --no-remove --no-install-recommends \
+        $(awk '/^(needed|faster|wanted) / && $3 != "-" { print $3 }' /opt/patina/packages.txt) \
         bubblewrap ca-certificates clang-tidy gdb git libarchive-tools libbenchmark-dev qrencode ${MORE_PACKAGES-} && \
     apt-get clean && rm -rf /var/lib/apt/lists/*
 RUN useradd --uid 1000 --create-home --shell /bin/bash learner
 # A shared folder may seem to belong to root, and git would refuse it.
 RUN git config --system safe.directory '*'
 
-# A volume is mounted here, and a new one takes this folder's owner and mode. Everybody may write to it, because on
-# Linux the container's user gets the id of the host's user. The course is also mounted at /laptop, where no volume
-# hides its build/ (docs/decisions/0082-the-build-lives-in-a-volume.md).
-RUN mkdir -p /course/build && chmod 777 /course/build
+# Volumes are mounted at these two folders, and a new volume takes its folder's owner and mode. Everybody may write to
+# them, because on Linux the container's user gets the id of the host's user. The course is also mounted at /laptop,
+# where no volume hides its build/ (docs/decisions/0082-the-build-lives-in-a-volume.md).
+RUN mkdir -p /course/build /cache && chmod 777 /course/build /cache
 ENV PATINA_VOLUME=/course/build PATINA_OUTPUTS=/laptop/build
 
 # ./grade play 03 live must listen on all addresses, because a published port does not reach the container's localhost.
@@ -39,3 +38,22 @@ CMD ["bash"]
 FROM course AS dev-container
 COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/micromamba
 ENV PATH=$PATH:/home/learner/.cache/patina/linters/bin
+
+# Compiles the grader and the testkit into an empty ccache store. grader/cmake/container_image.sh supplies `sources`.
+# The paths, options and locale must be those of ./grade, because they are part of ccache's keys.
+FROM course AS compiling
+USER root
+COPY sources /course
+RUN export CCACHE_REMOTE_STORAGE=file:/compiled CCACHE_REMOTE_ONLY=1 LC_ALL=C.UTF-8 && . grader/cmake/build.sh && \
+    compile() { cmake --preset "$1" -G Ninja && cmake --build "build/$1" -j "$(patina_jobs)" --target $2; } && \
+    compile grader "grader demo workshop" && \
+    compile plain "testkit_runner testkit testkit_generated testkit_explore testkit_sim testkit_isolation" && \
+    compile plain "testkit_03 testkit_03_nodes testkit_03_attack scheduler_levels" && \
+    compile asan testkit && \
+    rm -r build
+
+# The image for a USB stick or a release. It gets the store, and none of the sources
+# (docs/decisions/0099-compiled-code-is-shared-through-ccache.md).
+FROM course AS compiled
+COPY --from=compiling /compiled /usr/local/share/patina/compiled
+ENV CCACHE_REMOTE_STORAGE="file:/usr/local/share/patina/compiled|read-only"

@@ -73,7 +73,7 @@ patina_progress_end() { [ ! -t 2 ] || printf '\r\033[K' >&2; }
 patina_lock() {
   patina_examine_room  # makes build/
   [ -w "$PATINA_ROOT/build" ] ||
-    patina_fail 75 "Patina builds inside its own folder, and you may not write to $PATINA_ROOT." \
+    patina_fail 75 "Patina builds inside its own folder, and you may not write to ${PATINA_HOST_ROOT:-$PATINA_ROOT}." \
                    "Copy the folder to a place of yours, and start there."
   exec 9>>"$PATINA_ROOT/build/.lock"
   command -v flock >/dev/null || return 0

@@ -6,10 +6,12 @@
 # Interface:
 #   take_word               call this for each argument, with the argument in $word. It records what the argument needs,
 #                           and rewrites $word for use in the container
-#   add_options_of_command  call this after the last argument. It adds the container options for the command
+#   add_options_of_command  call this after the last argument. It adds the container options for the command, and sets
+#                           reads_input if the command may read a standard input that is not a terminal
 
 : "${root:?}" "${engine:?}"
 verb='' operands=0 flag='' port='' listen=0.0.0.0 is_live='' is_stepping='' is_export='' have_options_ended=''
+is_help='' reads_input='' is_unsandboxed=''
 
 # Converts a path in the course to the matching path in the container. The laptop's build/ is at /laptop/build there,
 # because a volume is mounted over /course/build.
@@ -102,7 +104,7 @@ take_value() {  # handles $value, which is the value of the option $flag
   [ "$flag" != --export ] || is_export=yes
   case $flag in
     -o | --out | --export) if [ -d "$value" ]; then share alone; else share with-folder; fi ;;
-    --mode) [ "$value" != judge ] || allow_sandbox ;;
+    --mode) case $value in judge) allow_sandbox ;; container) is_unsandboxed=yes ;; esac ;;
     --sanitize) [ "$value" = none ] || allow_debugging ;;
     --port) port=$value ;;
     --listen) [ "$verb" != room ] || listen=$value value=0.0.0.0 ;;
@@ -122,10 +124,12 @@ take_word() {
       --*=*) flag=${word%%=*} prefix=${word%%=*}= value=${word#*=} ;;
       -o?* | -vo?*) flag=-o prefix=${word%%o*}o value=${word#*o} ;;
       -vo) flag=-o; return 0 ;;
+      -h | --help) is_help=yes; return 0 ;;
       --step) is_stepping=yes; return 0 ;;
       -?*) [ -z "$(kind_of_value "$word")" ] || flag=$word; return 0 ;;
     esac
   fi
+  case $value in - | /dev/stdin | /dev/fd/0) reads_input=yes ;; esac
   if [ -n "$flag" ]; then take_value; else take_operand; fi
   word=$prefix$value flag=
 }
@@ -153,18 +157,70 @@ publish_room() {
               "--env=PATINA_ROOM_PUBLISHED_AT=${addresses:-127.0.0.1}"
 }
 
+# The nodes listen on the container's loopback interface, which a published port does not reach. So the demo relays the
+# 19 ports after PATINA_DEMO_PORTS to its nodes. Each further demo on this laptop takes the next 20 ports.
+publish_demo() {
+  first=${PATINA_DEMO_PORTS:-7500}
+  case $first in 0* | *[!0-9]* | ??????*) fail 2 "PATINA_DEMO_PORTS needs a port's number, such as 7500." ;; esac
+  while [ -n "$("$engine" ps --quiet "--filter=label=patina.demo=$first" </dev/null)" ]; do first=$((first + 20)); done
+  ports=$((first + 1))-$((first + 19))
+  add_options "--label=patina.demo=$first" "--publish=127.0.0.1:$ports:$ports" "--env=PATINA_DEMO_PORTS=$first"
+}
+
+git_config() { (cd "$root" && git config "$@" 2>/dev/null) || :; }
+
+# The container does not see the user's settings of git, so the name and the address go in as git's variables.
+pass_git_identity() {
+  name=$(git_config user.name) email=$(git_config user.email)
+  for setting in "GIT_AUTHOR_NAME=${GIT_AUTHOR_NAME:-$name}" "GIT_COMMITTER_NAME=${GIT_COMMITTER_NAME:-$name}" \
+                 "GIT_AUTHOR_EMAIL=${GIT_AUTHOR_EMAIL:-$email}" "GIT_COMMITTER_EMAIL=${GIT_COMMITTER_EMAIL:-$email}"; do
+    [ -z "${setting#*=}" ] || add_options "--env=$setting"
+  done
+}
+
+share_local_remotes() {
+  for remote in $(git_config --get-regexp '^remote\..*\.url$'); do
+    remote=${remote#* }
+    remote=${remote#file://}
+    case $remote in *:*) ;; /?*) [ ! -e "$remote" ] || add_options "--volume=$(native_path "$remote"):$remote:ro" ;; esac
+  done
+}
+
+# Tests run in folders that are named after process ids, and two containers may use the same process ids. To keep their
+# folders apart, each container gets its own tmpfs for these folders.
+add_scratch_folder() {
+  mkdir -p "$root/.grader/run"
+  # runc gives the tmpfs the mode of its mount point (opencontainers/runc#3911). Docker's user is not root, and needs it.
+  [ "$engine" = podman ] || chmod 1777 "$root/.grader/run"
+  add_options --tmpfs=/course/.grader/run:rw,exec,mode=1777
+}
+
+# All folders of the laptop share one ccache. Judge mode's sandbox hides it from a submission. `--mode container` has no
+# sandbox, and so it does not get the shared cache at all.
+add_cache() {
+  add_options --env=CCACHE_MAXSIZE=1G
+  if [ -n "$is_unsandboxed" ]; then
+    add_options --env=CCACHE_DIR=/course/build/ccache
+  else
+    add_options --volume=patina-cache:/cache --env=CCACHE_DIR=/cache
+  fi
+}
+
 add_options_of_command() {
   add_options "--workdir=$workdir"
-  # Tests run in folders that are named after process ids, and two containers may use the same process ids. To keep
-  # their folders apart, each container gets its own tmpfs for these folders.
-  mkdir -p "$root/.grader/run"
-  [ "$verb" = clean ] || add_options --tmpfs=/course/.grader/run:rw,exec,mode=1777
+  add_cache
+  [ "$verb" = clean ] || add_scratch_folder
+  [ -z "$is_help" ] || [ "$verb" = play ] || return 0  # the option may belong to a lab's program
   case $verb in
     class | doctor | submit) allow_sandbox ;;
     debug | prove | replay) allow_debugging ;;
+    demo) publish_demo ;;
+    update) pass_git_identity; [ "$operands" != 0 ] || share_local_remotes ;;
     room) [ -n "$is_export" ] || publish_room ;;
     step) [ -n "$is_export" ] || is_live=yes ;;
   esac
+  # shellcheck disable=SC2034  # container_run.sh reads it
+  case $verb:$operands in debug:* | demo:0 | play:*) reads_input=yes ;; esac
   [ "$is_live" != capsule ] || is_live=$is_stepping
   [ -z "$is_live" ] || { choose_port 7300; add_options "--publish=127.0.0.1:$port:$port"; }
 }

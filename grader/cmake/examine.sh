@@ -30,7 +30,7 @@ patina_examine_owner() {
   [ -n "$foreign" ] || return 0
   folders=
   for folder in build .grader; do
-    [ ! -d "$PATINA_ROOT/$folder" ] || folders="$folders '$PATINA_ROOT/$folder'"
+    [ ! -d "$PATINA_ROOT/$folder" ] || folders="$folders '${PATINA_HOST_ROOT:-$PATINA_ROOT}/$folder'"
   done
   patina_fail 75 "$foreign belongs to $(stat -c %U "$PATINA_ROOT/$foreign"), as after a sudo ./grade, and you may not write to it." \
                  "Type this, then start again without sudo:" \

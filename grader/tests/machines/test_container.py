@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Tests ./grade on a Mac and on Windows, where it runs the grader in a container. The container engine is a fake."""
+"""Tests ./grade on a Mac and on Windows with a fake container engine, for what the real Podman of podman/ cannot show:
+Docker, Git Bash, forwarded ports and a registry. The quick tests of how arguments are read are here too.
+"""
 
 import json
 import os
@@ -11,7 +13,7 @@ import subprocess
 import termios
 
 import pytest
-from course_files import copy_into, write_script
+from course_files import append, copy_into, write_script
 from laptop import ENGINE, check_only_paths_are_translated, new_mac
 
 WORKSHOP_VERBS = {"room", "join", "leave", "help-me", "take-home"}  # workshop/test_hosting.py tests these
@@ -53,13 +55,6 @@ def test_take_home_reaches_the_clone(mac):
     assert mac.shared_folders()[1:] == [f"{clone}:{clone}"]
 
 
-def test_arguments_streams_and_the_exit_code_pass_through(mac):
-    words = ["run", "a b", "", "*", "$x'\"", "--format=json", "-o", "result.json"]
-    assert mac.grade(*words, env={"STATUS": 3}, status=3, stdin=None, input="typed").stdout == "report\ntyped"
-    assert mac.arguments() == words
-    assert mac.shared_folders() == [f"{mac.course}:/course"]
-
-
 def test_the_image_is_built_when_absent_or_outdated(mac):
     mac.grade(env={"OFFLINE": 1}, status=75)
     mac.grade()
@@ -67,6 +62,33 @@ def test_the_image_is_built_when_absent_or_outdated(mac):
     assert len(mac.calls("build")) == 2
     (mac.course / "Containerfile").write_text("newer")
     assert "older one" in mac.grade(env={"OFFLINE": 1}).stderr
+
+
+def test_a_published_image_is_tried_once_and_taken_only_if_it_fits(mac):
+    mac.grade()
+    (mac.home / "images/patina").rename(mac.home / "published")
+    append(mac.course / "grader/cmake/image.txt", "published")
+    mac.grade()
+    mac.grade()
+    assert [len(mac.calls(verb)) for verb in ("pull", "build")] == [1, 1]
+    append(mac.course / "Containerfile", "# newer")
+    mac.grade()
+    assert [len(mac.calls(verb)) for verb in ("pull", "build")] == [2, 2]
+    (mac.course / "build/.image").unlink()
+    assert mac.grade(env={"OFFLINE": 1}).stdout == mac.grade().stdout == "report\n"
+    assert [len(mac.calls(verb)) for verb in ("pull", "build")] == [3, 2]
+
+
+def test_docker_finds_the_image_that_podman_has_saved(mac):
+    mac.grade()
+    (mac.home / "images/patina").rename(mac.home / "images/localhost/patina")
+    mac.grade(env={"OFFLINE": 1})
+    assert len(mac.calls("build")) == 1
+
+
+def test_dockers_user_may_write_to_the_scratch_folder(mac):
+    mac.grade()
+    assert (mac.course / ".grader/run").stat().st_mode & 0o1777 == 0o1777
 
 
 def test_each_course_folder_builds_in_its_own_volume(mac):
@@ -97,12 +119,6 @@ def test_docker_on_linux_runs_as_the_owner_of_the_course(mac):
     for info, user in (("[name=seccomp]", "1001:1001"), ("[name=seccomp name=rootless]", "0:0")):
         mac.run("sh", mac.course / "grader/cmake/container.sh", env=mac.env | {"INFO": info})
         assert mac.options("user") == [user]
-
-
-def test_two_terminals_share_no_name_port_or_scratch_folder(mac):
-    mac.grade("watch")
-    assert mac.options("name") == mac.options("publish") == []
-    assert mac.options("tmpfs")[0].startswith("/course/.grader/run:")
 
 
 def test_restrictions_are_lifted_only_where_needed(mac):
@@ -162,6 +178,10 @@ def test_only_the_guests_port_is_published_beyond_loopback(mac):
     for line in ("play 03 live", "replay capsule --step", "step", "step 2a.01 --seed 3"):
         mac.grade(*line.split())
         assert mac.options("publish") == ["127.0.0.1:7300:7300"]
+    mac.grade("demo")
+    assert mac.options("publish") == ["127.0.0.1:7501-7519:7501-7519"]
+    assert "PATINA_DEMO_PORTS=7500" in mac.options("env")
+    mac.grade("demo", env={"PATINA_DEMO_PORTS": "x"}, status=2)
     mac.grade("step", "--export", "game")
     assert mac.options("publish") == []
 
@@ -187,7 +207,7 @@ def test_git_bash_uses_windows_paths_and_gives_none_to_winpty(mac):
     os.close(terminal)
     assert mac.shared_folders("create") == [f"C:{mac.course}:/course"]
     assert "PATINA_ROOM_PUBLISHED_AT=192.0.2.9 " in mac.options("env", "create")
-    assert mac.calls("start")[0][-1] == "c0ffee"
+    assert mac.calls("start")[0][-1] == mac.options("name", "create")[0]
 
 
 def test_a_learners_containers_get_no_linters_of_contributors(root):

@@ -14,10 +14,12 @@ printf '%s\t' "${0##*/}" "$@" >>"$HOME/calls"; echo >>"$HOME/calls"
 [ "$MSYS_NO_PATHCONV" = 1 ] || exit 99
 case $1 in
   info) echo "${INFO-}"; [ "${STOPPED-}" != "${0##*/}" ] ;;
-  image) cat "$HOME/image" ;;
-  build) echo building; [ -z "${OFFLINE-}" ] && echo "map[$5]" | tr = : >"$HOME/image" ;;
-  create) echo c0ffee ;;
-  *) echo report; [ -t 0 ] || cat; exit "${STATUS-0}" ;;
+  image) [ "${STOPPED-}" != "${0##*/}" ] && cat "$HOME/images/$5" ;;
+  build) echo building; [ -z "${OFFLINE-}" ] && echo "map[$5]" | tr = : >"$HOME/images/patina" ;;
+  pull) [ -z "${OFFLINE-}" ] && cat "$HOME/published" >"$HOME/images/$2" ;;
+  tag) cat "$HOME/images/$2" >"$HOME/images/$3" ;;
+  create | ps) ;;
+  *) echo report; exit "${STATUS-0}" ;;
 esac
 """
 
@@ -44,7 +46,8 @@ class Laptop:
 
     def shared_folders(self, verb="run"):
         """The mounted folders: first the course, and then the paths that the command names."""
-        return [one for one in self.options("volume", verb) if not one.endswith((":/laptop", ":/course/build"))]
+        own = (":/laptop", ":/course/build", ":/cache")
+        return [one for one in self.options("volume", verb) if not one.endswith(own)]
 
     def build_volumes(self):
         """The volume of each container that was run."""
@@ -59,10 +62,11 @@ class Laptop:
 def new_mac(home, run, shell="sh"):
     laptop = Laptop(home, run)
     shutil.copytree(ROOT / "grader/cmake", laptop.course / "grader/cmake")
-    for name in ("grade", "test", "Containerfile"):
+    for name in ("grade", "test", "Containerfile", "CMakeLists.txt"):
         shutil.copy(ROOT / name, laptop.course)
     (home / "bin").mkdir()
-    for tool in "sh awk basename cat cksum dirname grep head mkdir tr".split():
+    (home / "images/localhost").mkdir(parents=True)
+    for tool in "sh awk basename cat chmod cksum date dirname grep head mkdir sed sleep tr".split():
         (home / "bin" / tool).symlink_to(shutil.which(shell if tool == "sh" else tool))
     laptop.install("uname", "echo Darwin")
     laptop.install("ifconfig", r"printf '\tinet %s netmask 0xff000000\n' 127.0.0.1 192.0.2.7")
