@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Types the README's commands through a real Docker and a real Podman, which the stages of ./test cannot do.
+# Runs the tests of the stage `podman-all` with the runner's Docker and Podman. Unlike the stage, these have a base image
+# from Docker Hub, and forward ports.
 name: containers
 on:
   push:
     branches: [main]
-    paths: [Containerfile, grade, '.devcontainer/**', 'grader/cmake/**', .github/workflows/containers.yml]
+    paths: [Containerfile, grade, '.devcontainer/**', 'grader/cmake/**', 'grader/tests/podman/**',
+            .github/workflows/containers.yml]
   schedule:
     - cron: '47 3 * * 0'
   workflow_dispatch:
@@ -18,34 +20,20 @@ defaults:
 jobs:
   grade:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
         engine: [docker, podman]
     env:
-      PATINA_ENGINE: ${{ matrix.engine }}
+      PATINA_TEST_ENGINE: ${{ matrix.engine }}
     steps:
       - uses: actions/checkout@v6
-      - name: Take the route of a Mac, whose engine has no AppArmor
-        run: |
-          sed -i 's/^  Linux | /  /' grade
-          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: ./grade | tee /dev/stderr | grep -E '\./grade \w+ 1a'
-      - run: ./grade demo <labs/05-cluster/apps/patina/tour.txt | tee /dev/stderr | grep -E '^(patina> )?rain$'
-      - run: ./grade doctor
-      - run: ./grade run 1a --tree solutions
-      - run: ./grade lint 01 --tree solutions || [ $? = 1 ]  # it may have advice
-      - run: ./grade bench 01 --tree solutions || [ $? = 1 ]  # a shared machine may miss a goal
-      - name: The zip and the progress are on the host, and the build is not
-        run: |
-          ./grade submit 1a || [ $? = 1 ]  # the starter fails its tests
-          unzip -t build/submit/patina-01.zip
-          test -O .grader/progress.sqlite3
-          test ! -e build/grader
-          "$PATINA_ENGINE" volume ls | grep patina-
-      - run: ./grade clean
-  # ./test starts no container, so it is typed in the dev container.
+      - name: Allow judge mode's sandbox, as the virtual machine of a Mac does
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: sudo apt-get update && sudo apt-get install -y --no-remove python3-pytest
+      - run: sh grader/tests/pytest.sh podman
+  # On a Mac or on Windows, ./test is typed in the dev container.
   dev-container:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

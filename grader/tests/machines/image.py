@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Imitates our containers without Docker or Podman: runs the Containerfile's steps in a minimal Debian root folder, and
-makes the mounts of devcontainer.json.
+"""Imitates the dev container without Docker or Podman: runs the Containerfile's steps in a minimal Debian root folder,
+and makes the mounts of devcontainer.json.
 """
 
 import json
@@ -70,8 +70,9 @@ class Image:
 
     def copy(self, *words):
         target = self.folder / words[-1][1:]
-        if words[0] == ".":
-            shutil.copytree(ROOT / "grader/cmake", target, dirs_exist_ok=True)
+        if not words[0].startswith("--from="):
+            target.mkdir(parents=True, exist_ok=True)
+            shutil.copy(ROOT / "grader/cmake" / words[0], target)
         else:  # no image can be pulled without Docker or Podman, so copy this machine's micromamba instead
             assert re.fullmatch(r"--from=\S+/micromamba:\S+", words[0])
             shutil.copy(shutil.which("micromamba") or pytest.skip("there is no micromamba here"), target)

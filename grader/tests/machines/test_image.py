@@ -1,11 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""What a user can do in the container of ./grade and in the dev container. image.py builds both containers."""
+"""What a user can do in the dev container, which image.py builds. podman/ tests the container of ./grade."""
 
-import json
 import re
-import zipfile
 
 import pytest
 import readme
@@ -14,17 +12,10 @@ from image import DEV_CONTAINER, Image
 
 @pytest.fixture(scope="module")
 def laptop(scratch, copy_course):
-    """The host's folder, with the course and the build volume. Both images have the same compiler, so they share a
-    build.
-    """
+    """The host's folder, with the course and the build volume."""
     folder = scratch("container-laptop")
     copy_course(folder / "course")
     return folder
-
-
-@pytest.fixture(scope="module")
-def container(run, scratch, laptop):
-    return Image(run, scratch("container")).build("course", {}).mount(laptop / "course", laptop / "volume")
 
 
 @pytest.fixture(scope="module")
@@ -39,38 +30,6 @@ def with_linters(dev_container):
     """The dev container after a contributor has accepted the offer of ./test to install the linters."""
     dev_container.type("sh grader/tests/linters.sh install")
     return dev_container
-
-
-def test_a_user_judges_offline(container):
-    container.type("bwrap --version && bsdtar --version && git --version")
-    assert container.type("getent passwd learner").stdout.endswith("/bash\n")
-    container.type("./grade run 1a --tree solutions", network=False)
-
-
-def test_lint_needs_nothing_more(container):
-    """The exit code 1 only means that the linter found something. A missing package would give 75."""
-    done = container.type("./grade lint 01 --tree solutions", network=False, status=None, merged=True)
-    assert done.returncode in (0, 1), done.stdout
-
-
-def test_bench_measures_every_row(container):
-    """Exit code 1 can mean that a row was not measured, or only that a busy machine has missed a goal. So the test
-    accepts that code, and looks in the report for rows that were not measured.
-    """
-    done = container.type("./grade bench 01 --tree solutions --format json", network=False, status=None)
-    assert done.returncode in (0, 1), done.stderr
-    rows = json.loads(done.stdout)["rows"]
-    assert rows and all(row["measured"] for row in rows)
-    assert all(peer["measured"] for row in rows for peer in row["peers"] if peer.get("goal"))
-
-
-def test_the_laptop_gets_the_zip_and_no_cache(container, laptop):
-    container.type("./grade run 1a", network=False, status=1)
-    container.type("./grade submit 1a", network=False, status=1)
-    build = laptop / "course/build"
-    assert "labs/01-ownership/src/patina/box.hpp" in zipfile.ZipFile(build / "submit/patina-01.zip").namelist()
-    assert {path.name for path in build.iterdir()} == {"game", "grader.log", "packages", "site", "submit"}
-    assert (laptop / "course/.grader/progress.sqlite3").exists()
 
 
 @pytest.mark.parametrize("command", readme.SHOWS)

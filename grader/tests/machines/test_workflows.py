@@ -9,7 +9,6 @@ import json
 import re
 
 import pytest
-import readme
 from course_files import ROOT, copy_into, write_script
 from planted_faults import read_stages
 
@@ -53,18 +52,17 @@ def test_the_weekly_run_can_make_bare_roots_and_fails_on_a_skip():
     assert re.search("- run: .ci/run --full .*--no-skips", job)
 
 
-def test_the_readme_is_typed_through_both_engines():
-    jobs = jobs_of("containers")
-    assert "engine: [docker, podman]" in jobs["grade"]
-    typed = re.findall(r"(?m)- run: .*?(\./\w+(?: \w+)?)", "".join(jobs.values()))
-    assert set(readme.SHOWS) <= set(typed)
+def test_both_engines_get_the_tests_of_the_stage():
+    job = jobs_of("containers")["grade"]
+    assert "engine: [docker, podman]" in job and "PATINA_TEST_ENGINE: ${{ matrix.engine }}" in job
+    assert read_stages(ROOT)["podman-all"]["command"].replace("$pytest", "run: sh grader/tests/pytest.sh") + "\n" in job
 
 
-def test_the_workflows_edit_sends_grade_into_the_container(tmp_path, run):
-    copy_into(tmp_path, "grade")
-    write_script(tmp_path / "grader/cmake/container.sh", "echo in the container")
-    run("sh", "-c", re.search("sed .*", jobs_of("containers")["grade"])[0], cwd=tmp_path)
-    assert run("./grade", cwd=tmp_path).stdout == "in the container\n"
+def test_a_release_gets_the_hosts_image_for_both_processors():
+    jobs = jobs_of("image")
+    assert "sh grader/cmake/container_image.sh" in jobs["build"]
+    for processor in ("amd64", "arm64"):
+        assert f"processor: {processor}" in jobs["build"] and f"-{processor}" in jobs["publish"]
 
 
 def test_the_sites_lockfile_is_current_and_holds_for_any_registry():
