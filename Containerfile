@@ -16,7 +16,8 @@ RUN apt-get update && \
         $(awk '/^(needed|faster|wanted) / && $3 != "-" { print $3 }' /opt/patina/packages.txt) \
         bubblewrap ca-certificates clang-tidy gdb git libarchive-tools libbenchmark-dev qrencode ${MORE_PACKAGES-} && \
     apt-get clean && rm -rf /var/lib/apt/lists/*
-RUN useradd --uid 1000 --create-home --shell /bin/bash learner
+# Folders of the laptop are mounted at their own paths, which may lie in this home. Judge mode's sandbox must reach them.
+RUN useradd --uid 1000 --create-home --shell /bin/bash learner && chmod 755 /home/learner
 # A shared folder may seem to belong to root, and git would refuse it.
 RUN git config --system safe.directory '*'
 

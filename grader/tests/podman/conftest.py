@@ -14,8 +14,8 @@ import shutil
 
 import pytest
 from bare_root import BareRoot
-from course_files import ROOT, commands_of, edit
-from real_laptop import CLONE, RealLaptop, booted_mac, require_podman
+from course_files import ROOT, commands_of
+from real_laptop import TEACHERS_CLONE, RealLaptop, booted_mac, require_podman
 
 BASE, RELEASE = re.search(r"(?m)^FROM (\S+:([a-z]+)\S*)", (ROOT / "Containerfile").read_text()).groups()
 
@@ -39,8 +39,7 @@ def bare_laptop(run, tmp_path_factory):
         home = tmp_path_factory.mktemp("home")
         user = ["env", f"HOME={home}", f"PATINA_ENGINE={engine}", "TERM=xterm"]
         laptop = RealLaptop(run, home, user, user)
-        laptop.clone_course()
-        edit(home / CLONE / "grade", r"^  Linux \| ", "  ")  # takes the branch of a Mac, also in a handout
+        laptop.clone_course(says_linux=True)
         yield laptop
         return
     with booted_mac(run, ROOT / "build/podman/host") as laptop:
@@ -61,6 +60,7 @@ def laptop(bare_laptop):
 @pytest.fixture(scope="session")
 def handout(laptop):
     """The handout of docs/first-class.md, as a folder in the user's home."""
+    laptop.type(f"git clone --quiet upstream {TEACHERS_CLONE}", "")
     for block in ("assignment", "handout"):
-        laptop.type(commands_of("docs/first-class.md", block))
+        laptop.type(commands_of("docs/first-class.md", block), TEACHERS_CLONE)
     return "patina-boxes"

@@ -16,12 +16,13 @@ import termios
 import time
 
 import pytest
-from course_files import ROOT
+from course_files import ROOT, edit
 from releases import LATEST, RELEASES
 from watching import PATIENCE_S
 
 MAC = ROOT / "grader/tests/podman/mac.sh"
 CLONE = "My Courses/patina"
+TEACHERS_CLONE = "Teaching/patina"  # a clone with assignments refuses to make the folder for an evening
 CONTAINER_FILES = ["grade", "Containerfile", "grader/cmake/container*", "grader/cmake/packages.txt",
                    "grader/cmake/examine.sh", "grader/tests/podman"]
 COURSE_FOLDERS = (".ci", ".devcontainer", ".github", ".vscode", "docs", "grader", "labs", "solutions")
@@ -106,7 +107,7 @@ class RealLaptop:
                              "--print-stats", "").stdout
         return int(re.search(r"(?m)^cache_miss\s+(\d+)", counters)[1])
 
-    def clone_course(self):
+    def clone_course(self, says_linux=False):
         """Commits the course's files as they are now to a new repository, and clones that."""
         source = self.home / "upstream"
         source.mkdir()
@@ -115,6 +116,8 @@ class RealLaptop:
                 shutil.copytree(entry, source / entry.name)
             elif entry.is_file() and entry.name != ".git":
                 shutil.copy(entry, source)
+        if says_linux:  # then ./grade has to take the branch of a Mac anyway
+            edit(source / "grade", r"^  Linux \| ", "  ")
         self.run("chown", "-R", f"--reference={self.home}", source)
         self.type("git config --global user.name 'Ada Learner'; git config --global user.email ada@example.org\n"
                   "git init --quiet --initial-branch=main; git add --all; git commit --quiet --message=Course\n"

@@ -4,6 +4,7 @@
 """What the README and first-class.md tell a learner and a teacher to type, through a real Podman."""
 
 import csv
+import functools
 import json
 import re
 import zipfile
@@ -11,7 +12,7 @@ import zipfile
 import pytest
 import readme
 from course_files import BOX, commands_of
-from real_laptop import CLONE
+from real_laptop import CLONE, TEACHERS_CLONE
 
 pytestmark = pytest.mark.full
 
@@ -38,7 +39,7 @@ def test_gdb_gets_ctrl_p(laptop):
     with laptop.terminal("./grade debug 1a.01") as terminal:
         terminal.expect(r"\(gdb\)")
         terminal.press("print 6 * 7\n")
-        terminal.expect(r"\$1 = .*42")
+        terminal.expect("= 42")
         terminal.press("\x10")
         terminal.expect(r"print 6 \* 7")
 
@@ -73,30 +74,30 @@ def cached_files(laptop):
 
 
 def test_a_first_class_is_graded_and_judging_leaves_the_shared_cache_alone(laptop, handout):
-    laptop.type("./grade doctor")
-    laptop.type(commands_of("docs/first-class.md", "learner"))
+    teacher = functools.partial(laptop.type, folder=TEACHERS_CLONE)
+    teacher("./grade doctor")
+    teacher(commands_of("docs/first-class.md", "learner"))
     before = cached_files(laptop)
-    laptop.type(commands_of("docs/first-class.md", "judge"))
-    laptop.type("./grade run 1a.01 --mode container --submission ~/class/submissions/*.zip")
+    teacher(commands_of("docs/first-class.md", "judge"))
+    teacher("./grade run 1a.01 --mode container --submission ~/*/submissions/*.zip")
     assert cached_files(laptop) == before
-    results = laptop.home / "class/submissions-boxes"
+    results, = laptop.home.glob("*/submissions-boxes")
     sheet, = results.glob("decisions*.csv")
     rows = list(csv.reader(sheet.read_text(encoding="utf-8-sig").splitlines()))
     column, = [at for at, name in enumerate(rows[0]) if name in ("written", "why.md (of 10)")]
     rows[-1][column] = "8"
     with sheet.open("w", newline="") as file:
         csv.writer(file).writerows(rows)
-    laptop.type(commands_of("docs/first-class.md", "judge again"))
+    teacher(commands_of("docs/first-class.md", "judge again"))
     for name in ("results.csv", "canvas.csv"):
         assert re.search(r"(?m),38(\.0*)?(,|$)", (results / name).read_text())
 
 
-def test_update_fetches_from_a_local_origin_and_commits_in_the_users_name(laptop, handout):
-    laptop.type(f"git clone --quiet --bare ~/{handout} ~/boxes.git; git clone --quiet ~/boxes.git ~/ada\n"
-                f"cd ~/ada; echo '// mine' >>labs/{BOX}; git commit --quiet --all --message=Mine")
-    laptop.type("echo 'And what does that cost?' >>teacher/why.md; ./grade handout ~/boxes-2 --through boxes\n"
-                "git -C ~/boxes-2 push --quiet --force ~/boxes.git main")
+def test_update_fetches_from_a_local_origin_and_commits_in_the_users_name(laptop):
+    laptop.type("git clone --quiet upstream newer; git clone --quiet ~/newer ada\n"
+                "echo 'Some news.' >>newer/README.md; git -C newer commit --quiet --all --message=News\n"
+                f"echo '// mine' >>ada/labs/{BOX}; git -C ada commit --quiet --all --message=Mine", "")
     laptop.type("./grade update", "ada")
-    assert laptop.type("git grep -l 'what does that cost'", "ada").stdout
+    assert (laptop.home / "ada/README.md").read_text().endswith("Some news.\n")
     newest = laptop.type("git log -1 --format='%s%n%an <%ae>%n%cn <%ce>'", "ada").stdout.splitlines()
     assert newest[0] != "Mine" and newest[1:] == ["Ada Learner <ada@example.org>"] * 2
