@@ -46,4 +46,4 @@ def test_tab_completes_ids(laptop):
 def test_closing_the_terminal_ends_a_watch_that_is_building(laptop):
     for task in ("1a", "1b", "1c"):
         with laptop.terminal(f"./grade watch {task}") as terminal:
-            terminal.expect("Building|Compiling")
+            terminal.expect("Building|q quit")
