@@ -198,7 +198,7 @@ add_scratch_folder() {
 # All folders of the laptop share one ccache. Judge mode's sandbox hides it from a submission. `--mode container` has no
 # sandbox, and so it does not get the shared cache at all.
 add_cache() {
-  add_options --env=CCACHE_MAXSIZE=1G
+  add_options --env=CCACHE_MAXSIZE=1G --env=LC_ALL=C.UTF-8  # the locale is part of ccache's keys
   if [ -n "$is_unsandboxed" ]; then
     add_options --env=CCACHE_DIR=/course/build/ccache
   else
