@@ -7,6 +7,8 @@
 #include <grader/course/manifest.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/os/os.hpp>
+#include <grader/engine/os/process_tree.hpp>
+#include <grader/engine/os/waiting.hpp>
 
 #include <fcntl.h>
 #include <poll.h>
@@ -41,6 +43,23 @@ void become_assigned(const std::string& assignment) {
   ::setrlimit(RLIMIT_DATA, &data);
 }
 
+// Returns true iff the socket becomes readable within five seconds. Time in which a busy machine
+// keeps our child processes waiting for a processor does not count.
+bool becomes_readable(int socket) {
+  constexpr int silence_ms_max = 5000;
+  constexpr int sample_ms = 100;
+  os::Waiting waiting;
+  for (std::int64_t passed_ms = 0; passed_ms - waiting.ms() < silence_ms_max;) {
+    pollfd waited{socket, POLLIN, 0};
+    const int ready = ::poll(&waited, 1, sample_ms);
+    if (ready < 0 && errno == EINTR) continue;
+    if (ready != 0) return true;
+    passed_ms += sample_ms;
+    waiting.note(passed_ms, os::measure(::getpid()));
+  }
+  return false;
+}
+
 }  // namespace
 
 Child::Child(std::vector<std::string> command, const std::string& assignment) {
@@ -71,13 +90,11 @@ std::optional<std::string> Child::ask(const std::string& line) {
   ::send(socket_, sent.data(), sent.size(), MSG_NOSIGNAL);
   std::array<char, 4096> piece{};
   while (input_.find('\n') == std::string::npos) {
-    pollfd waited{socket_, POLLIN, 0};
-    const int ready = ::poll(&waited, 1, 5000);
-    if (ready < 0 && errno == EINTR) continue;
-    const ssize_t size = ready > 0 ? ::read(socket_, piece.data(), piece.size()) : -1;
+    const bool is_readable = becomes_readable(socket_);
+    const ssize_t size = is_readable ? ::read(socket_, piece.data(), piece.size()) : -1;
     if (size <= 0) {
       const int status = stop();
-      if (ready == 0)
+      if (!is_readable)
         fate_ = say("workshop.child-hangs");
       else if (WIFSIGNALED(status))
         fate_ = say("workshop.child-crashed", ::strsignal(WTERMSIG(status)));

@@ -9,7 +9,7 @@
 //                                      descriptor 3. Its records on descriptor 4 are dropped, and
 //                                      its memory is limited
 //   child.ask(line)                    returns the answer, or nothing if the program has ended or
-//                                      is silent for five seconds
+//                                      runs or sleeps for five seconds without answering
 //   child.fate()                       after a failed ask(), a sentence that says what happened
 //   rule_of_assertion(sentence)        the id of the rule that a node's failed assertion checks, or
 //                                      ""

@@ -128,8 +128,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
         "Content-Security-Policy: default-src 'self'; frame-ancestors 'none'{}\r\n\r\n",
         goes_on ? "keep-alive" : "close", response.caching, response.headers, scripts);
     if (!is_head_request_) output_ += response.body;
-    // A large response gets more time, because the Wi-Fi may be slow.
-    if (output_.size() > body_bytes_max) close_after(std::chrono::seconds(60));
+    // The handler's time does not count. A large response gets more, because the Wi-Fi may be slow.
+    close_after(std::chrono::seconds(output_.size() > body_bytes_max ? 60 : 10));
     asio::async_write(socket_, asio::buffer(output_),
                       [self = shared_from_this(), goes_on](asio::error_code error, std::size_t) {
                         if (!error && goes_on) self->read_head();

@@ -31,13 +31,13 @@ class Stepper:
     def __init__(self, port):
         self.port, self.url = port, f"http://127.0.0.1:{port}/"
 
-    def send(self, path, body=None):
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout=20)) as connection:
+    def send(self, path, body=None, timeout=20):
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout=timeout)) as connection:
             connection.request("POST" if body else "GET", path, body, {"Content-Type": "application/json"})
             return connection.getresponse().read().decode()
 
-    def view(self, request):
-        return self.send("/view", json.dumps({"request": request}))
+    def view(self, request, timeout=20):
+        return self.send("/view", json.dumps({"request": request}), timeout)
 
     def records(self, request, kind):
         return [record for record in json.loads(self.view(request))["records"] if record["t"] == kind]

@@ -6,7 +6,9 @@ course/test_game.py.
 """
 
 import json
+import os
 import re
+import subprocess
 
 import pytest
 from course_files import ROOT, write_script
@@ -96,6 +98,17 @@ def test_a_crash_or_a_hang_costs_one_click(programs, tmp_path, mistake, told):
     with stepper(PROGRAM, "step", "--program", tmp_path / "raft") as page:
         assert told in page.records("3a campaign 1", "failure")[0]["text"]
         assert page.records("3a campaign 1", "message")
+
+
+@pytest.mark.full
+def test_a_program_that_waits_for_a_processor_does_not_count_as_hung(programs, tmp_path):
+    pinned = f"taskset -c {min(os.sched_getaffinity(0))}"
+    work = "i=0; while [ $i -lt 300000 ]; do i=$((i + 1)); done"
+    write_script(tmp_path / "raft", f"{pinned} chrt --idle 0 sh -c '{work}'\nexec '{programs['step']}' --pipe")
+    with stepper(PROGRAM, "step", "--program", tmp_path / "raft") as page:
+        with subprocess.Popen([*pinned.split(), "timeout", "7", "sh", "-c", "while :; do :; done"]):
+            view = page.view("3a campaign 1", timeout=600)
+    assert '"t":"message"' in view
 
 
 def test_every_sentence_and_hint_is_in_both_languages(page):
