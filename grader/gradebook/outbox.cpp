@@ -3,6 +3,8 @@
 
 #include <grader/gradebook/outbox.hpp>
 
+#include <grader/course/catalogue.hpp>
+
 #include <fcntl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -17,7 +19,11 @@ std::filesystem::path outbox_file(const std::filesystem::path& root) {
   return root / ".grader" / "guest" / "outbox";
 }
 
-void post_run(const std::filesystem::path& root, const RunResult& run) {
+std::filesystem::path refused_file(const std::filesystem::path& root) {
+  return outbox_file(root).parent_path() / "refused";
+}
+
+std::string post_run(const std::filesystem::path& root, const RunResult& run) {
   std::set<std::string> path;
   std::ifstream earlier(outbox_file(root));
   for (std::string line; std::getline(earlier, line);) path.insert(line.substr(0, line.find(' ')));
@@ -28,9 +34,11 @@ void post_run(const std::filesystem::path& root, const RunResult& run) {
         if (path.contains(test.id))
           lines += test.id + " " + std::string(to_string(test.verdict)) + " " +
                    (test.broken_rule.empty() ? test.rule : test.broken_rule) + "\n";
-  if (lines.empty()) return;
+  if (lines.empty()) return "";
   std::ofstream(outbox_file(root), std::ios::app) << lines;
+  const bool was_refused = std::ifstream(refused_file(root)).is_open();
   start_delivery(root);
+  return was_refused ? say("workshop.unknown-token") : "";
 }
 
 // The background process keeps none of our file descriptors. Otherwise a program that reads our

@@ -9,21 +9,26 @@
 //   outbox_file(root)     the file's path. The file exists iff this copy of the course has joined a
 //                         room
 //   post_run(root, run)   appends the run's verdicts, but only for tests that the outbox already
-//                         lists
+//                         lists. Returns a notice for the guest if the room has refused this
+//                         folder, and otherwise ""
+//   refused_file(root)    exists iff the room has refused this folder's token in the latest
+//                         delivery since the guest joined
 //   start_delivery(root)  starts a background process that sends the outbox to the room
 //
-// Invariant: post_run and start_delivery never wait for the network, and never report an error.
+// Invariant: post_run and start_delivery never wait for the network, and never fail.
 // Thread rule: the main thread.
 #pragma once
 
 #include <grader/report/result.hpp>
 
 #include <filesystem>
+#include <string>
 
 namespace grader {
 
 std::filesystem::path outbox_file(const std::filesystem::path& root);
-void post_run(const std::filesystem::path& root, const RunResult& run);
+std::filesystem::path refused_file(const std::filesystem::path& root);
+std::string post_run(const std::filesystem::path& root, const RunResult& run);
 void start_delivery(const std::filesystem::path& root);
 
 }  // namespace grader

@@ -258,10 +258,10 @@ std::string record_run(const std::filesystem::path& root, const RunResult& run,
                        const Fingerprints& files) {
   if (run.tree != "labs") return "";
   try {
-    post_run(root, run);
+    const std::string of_room = post_run(root, run);
     LearnerProgress progress(root);
     progress.record(run, seconds_now(), files);
-    return progress.notice();
+    return progress.notice().empty() ? of_room : progress.notice();
   } catch (const std::exception& error) {
     return say("progress.not-recorded", error.what());
   }

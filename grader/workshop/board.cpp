@@ -101,4 +101,18 @@ Json Board::view(const Roster& roster) const {
           {"clock_s", began_s == 0 ? Json() : Json(now_s - began_s)}};
 }
 
+Json translated_board(Json view, const Translation& translation) {
+  const auto translate = [&](Json& text) { text = translation.of(text.get<std::string>()); };
+  translate(view["title"]);
+  for (Json& head : view["heads"]) translate(head);
+  if (Json& stuck = view["stuck"]; stuck.is_object()) {
+    translate(stuck["sentence"]);
+    translate(stuck["hint"]);
+  }
+  for (Json& cluster : view["finale"]["clusters"])
+    for (Json& node : cluster["nodes"])
+      if (node.value("is_reference", false)) translate(node["name"]);
+  return view;
+}
+
 }  // namespace grader::workshop

@@ -10,11 +10,13 @@
 //                               returns true iff any has changed. Unknown verdicts and rules are
 //                               not stored
 //   board.view(roster)          returns the JSON that pages/board.js draws
+//   translated_board(view, t)   translates the texts in an English room's view
 // Thread rule: one thread.
 #pragma once
 
 #include <grader/course/hints.hpp>
 #include <grader/course/manifest.hpp>
+#include <grader/course/translation.hpp>
 #include <grader/workshop/roster.hpp>
 #include <grader/workshop/wire.hpp>
 
@@ -36,5 +38,7 @@ class Board {
   std::vector<std::string> steps_;  // the ids of the path's tests, and then of the bonus tests
   std::map<std::string, std::vector<Rung>> hints_;
 };
+
+Json translated_board(Json view, const Translation& translation);
 
 }  // namespace grader::workshop

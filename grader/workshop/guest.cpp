@@ -108,6 +108,7 @@ int join_room(const Course& course, std::string address, std::string code,
   for (const std::string& id : lab != nullptr ? path_and_bonus(*lab) : std::vector<std::string>())
     outbox += fmt::format("{} {}\n", id, done.contains(id) ? to_string(done.at(id).last) : "-");
   write_text(outbox_file(course.root), outbox);
+  fs::remove(refused_file(course.root));
   start_delivery(course.root);
   fmt::print("{}\n", say("workshop.joined", one_line(name), address));
   if (answer.value("has_card", Json()) == true) fmt::print("{}\n", say("workshop.card", address));
@@ -149,8 +150,14 @@ int deliver(const fs::path& root) {
       Json report = read_outbox(root);
       ask_room(*room, "/report", report);
       sent = std::move(report);
+      fs::remove(refused_file(root));
     } catch (const Refusal& refusal) {
-      if (refusal.status == 401) break;
+      // The guest may have joined again meanwhile, and then has a new token.
+      if (refusal.status == 401 &&
+          find_membership(root).value_or(Membership{}).token == room->token) {
+        write_text(refused_file(root), "");
+        break;
+      }
       std::this_thread::sleep_for(std::chrono::seconds(1));
     }
     ::flock(lock, LOCK_UN);

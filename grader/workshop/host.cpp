@@ -9,9 +9,7 @@
 // to come from a single address, that of the engine.
 #include <grader/course/catalogue.hpp>
 #include <grader/course/parts.hpp>
-#include <grader/course/syntax/pattern.hpp>
 #include <grader/course/workshop.hpp>
-#include <grader/engine/os/os.hpp>
 #include <grader/gradebook/progress.hpp>
 #include <grader/workshop/addresses.hpp>
 #include <grader/workshop/board.hpp>
@@ -19,9 +17,7 @@
 #include <grader/workshop/finale.hpp>
 #include <grader/workshop/page_sender.hpp>
 #include <grader/workshop/room_pages.hpp>
-
-#include <fcntl.h>
-#include <sys/file.h>
+#include <grader/workshop/room_setup.hpp>
 
 #include <cctype>
 #include <cstdio>
@@ -29,7 +25,6 @@
 namespace grader::workshop {
 namespace {
 
-constexpr const char* room_folder = ".grader/room";
 // Guests behind a NAT share one IP address. So the server's limits for each address are multiplied
 // by this factor, which allows enough connections for a hundred nodes.
 constexpr int sharers_behind_nat = 4;
@@ -45,12 +40,8 @@ class Room {
         finale_(roster, finale) {}
 
   void on_guest(const HttpRequest& request, const Respond& respond) {
-    if (request.method == "GET") return respond(page(request));
+    if (request.method == "GET" || request.path == "/board") return respond(for_browser(request));
     const Json body = parse_object(request.body);
-    if (request.path == "/board") {
-      require_code(request, body);
-      return respond({200, cached_view()});
-    }
     const InEnglish sent;  // answers are in English; each guest's program translates them
     if (request.path == "/join") return respond({200, dump(join(request, body))});
     Guest* const guest = guest_of(request);
@@ -73,7 +64,7 @@ class Room {
 
   void on_host(const HttpRequest& request, const Respond& respond) {
     require_own_page(request);
-    if (request.method == "GET") return respond(page(request));
+    if (request.method == "GET") return respond(page(request, false));
     const Json body = parse_object(request.body);
     if (!host_key.empty() && !is_same_secret(host_key, request.header("x-host-key")))
       throw Refusal(401, say("workshop.wrong-key"));
@@ -99,8 +90,27 @@ class Room {
     TokenBucket wrong_codes, joins;
   };
 
-  HttpResponse page(const HttpRequest& request) {
-    return sender_.prepared(request, pages_.get(request));
+  struct CachedView {
+    std::string text;
+    Clock::time_point made;
+  };
+
+  HttpResponse page(const HttpRequest& request, bool is_chinese) {
+    return sender_.prepared(request, pages_.get(request, is_chinese));
+  }
+
+  // A guest's browser that prefers Chinese gets everything in Chinese, also in an English room.
+  HttpResponse for_browser(const HttpRequest& request) {
+    const bool is_chinese =
+        request.header("accept-language").starts_with("zh") && catalogue_language() != "zh";
+    try {
+      if (request.method == "GET") return page(request, is_chinese);
+      require_code(request, parse_object(request.body));
+      return {200, cached_view(is_chinese)};
+    } catch (const Refusal& refusal) {
+      if (!is_chinese) throw;
+      throw Refusal(refusal.status, pages_.chinese().of(refusal.what()));
+    }
   }
 
   Caller& caller_of(const HttpRequest& request) {
@@ -169,12 +179,12 @@ class Room {
   }
 
   // The view is cached for 100 ms, because every phone in the room may poll for it.
-  const std::string& cached_view() {
-    if (Clock::now() - viewed_ > std::chrono::milliseconds(100)) {
-      view_ = dump(view());
-      viewed_ = Clock::now();
-    }
-    return view_;
+  const std::string& cached_view(bool is_chinese) {
+    CachedView& cached = is_chinese ? chinese_view_ : view_;
+    if (Clock::now() - cached.made > std::chrono::milliseconds(100))
+      cached = {dump(is_chinese ? translated_board(view(), pages_.chinese()) : view()),
+                Clock::now()};
+    return cached.text;
   }
 
   RoomPages pages_;
@@ -185,50 +195,8 @@ class Room {
   Board board_;
   Finale finale_;
   std::map<std::string, Caller> callers_;
-  std::string view_;
-  Clock::time_point viewed_;
+  CachedView view_, chinese_view_;
 };
-
-// Creates and locks the room's folder. The lock is held until the process ends.
-std::filesystem::path open_room_folder(const Course& course, bool is_new) {
-  std::filesystem::path folder = course.root / room_folder;
-  std::filesystem::create_directories(folder);
-  const int lock = ::open(folder.c_str(), O_RDONLY | O_CLOEXEC);
-  if (::flock(lock, LOCK_EX | LOCK_NB) != 0) throw UsageError(say("workshop.open-already"));
-  std::filesystem::permissions(folder, std::filesystem::perms::owner_all);
-  if (is_new)
-    for (const auto& file : std::filesystem::directory_iterator(folder))
-      std::filesystem::remove(file.path());
-  return folder;
-}
-
-// Switches the room to another lab, and keeps the join code. All guests are removed, so that they
-// can join again from the new lab's folder under the same names.
-void begin_lab(Roster& roster, const std::string& lab) {
-  for (const char* setting : {"cut", "deal", "shown", "ended", "began_s"}) roster.set(setting, "");
-  while (!roster.guests().empty()) roster.remove(roster.guests().begin()->first);
-  roster.set("lab", lab);
-}
-
-// Guests read the course's address from a projector and type it into a shell. So it must not
-// contain special characters or an access token.
-void require_course_address(const std::string& address) {
-  constexpr std::size_t bytes_max = 200;
-  const Pattern plain(R"((?:(?:https?|git|file)://|(?:ssh://)?[\w.-]+@|/)[\w.:/~+%-]+)");
-  if (address.size() > bytes_max || address.starts_with('-') || !plain.matches(address))
-    throw UsageError(say("workshop.bad-course", bytes_max));
-}
-
-// The workshop can go on without the game, so a failed build is only reported.
-void export_scheduler(const Course& course) {
-  fmt::print("{}\n", say("workshop.building-scheduler"));
-  std::fflush(stdout);
-  os::Command command;
-  command.arguments = {"sh", (course.root / "grade").string(), "step", "--export",
-                       (course.root / exported_scheduler).string()};
-  if (const os::Completed built = os::run_process(command); built.status != 0)
-    fmt::print("{}{}\n", built.output, say("workshop.no-scheduler", exported_scheduler));
-}
 
 }  // namespace
 
@@ -236,6 +204,7 @@ int host_room(const Course& course, const RoomOptions& options) {
   if (!options.course_address.empty()) require_course_address(options.course_address);
   const std::filesystem::path folder = open_room_folder(course, options.is_new);
   Roster roster(folder / "state.sqlite3");
+  keep_language(course, roster);
   std::string id = options.lab.empty() ? roster.setting("lab") : options.lab;
   const Lab* const lab = course.lab(id.empty() ? "03" : id);
   if (lab == nullptr) throw UsageError(say("workshop.no-lab", id));
@@ -268,7 +237,8 @@ int host_room(const Course& course, const RoomOptions& options) {
   room.open_at(addresses);
   const std::string page =
       std::to_string(own_port) + (is_published ? "/?key=" + room.host_key : "");
-  fmt::print("{}\n", say("workshop.opened", lab->id, page, roster.guests().size()));
+  fmt::print("{}\n", say("workshop.opened", lab->id, page, roster.guests().size(),
+                         reopening_command(options)));
   for (const std::string& address : addresses)
     fmt::print("  ./grade join {} {} --name NICK\n", address, roster.setting("code"));
   if (addresses.size() > 1) fmt::print("{}\n", say("workshop.first-address"));

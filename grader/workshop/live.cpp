@@ -9,6 +9,7 @@
 #include <grader/course/text.hpp>
 #include <grader/course/translation.hpp>
 #include <grader/report/capsules/capsule.hpp>
+#include <grader/report/printable.hpp>
 #include <grader/workshop/child.hpp>
 #include <grader/workshop/commands.hpp>
 #include <grader/workshop/wire.hpp>
@@ -22,6 +23,19 @@
 
 namespace grader::workshop {
 namespace {
+
+// A capsule separates its actions by semicolons, and the program reads one action from each line.
+void require_value(const std::string& value) {
+  constexpr std::size_t characters_max = 12;
+  std::size_t characters = 0;
+  bool is_plain = value.find_first_not_of(' ') != std::string::npos;
+  for (std::size_t at = 0; at < value.size(); ++characters) {
+    const char32_t character = next_character(value, at);
+    is_plain = is_plain && character >= ' ' && character != ';';
+  }
+  if (!is_plain || characters > characters_max)
+    throw Refusal(400, say("workshop.live-value", characters_max));
+}
 
 class LiveRun {
  public:
@@ -41,9 +55,13 @@ class LiveRun {
   // one, up to a total of one minute.
   void act(const std::string& action) {
     static const Pattern known(
-        R"(look|step|heal|advance \d{1,5}|(kill|restart) [1-5]|(cut|link) [1-5] [1-5]|)"
-        R"(propose [1-5] \w{1,12})");
-    if (!known.matches(action)) throw Refusal(400, say("workshop.live-action"));
+        R"(look|step|heal|advance \d{1,5}|(kill|restart) [1-5]|(cut|link) [1-5] [1-5])");
+    static const Pattern proposal("propose [1-5] ");
+    constexpr std::size_t value_begin = std::string_view("propose 1 ").size();
+    if (proposal.matches(action.substr(0, value_begin)))
+      require_value(action.substr(value_begin));
+    else if (!known.matches(action))
+      throw Refusal(400, say("workshop.live-action"));
     if (is_broken() || action == "look") return;
     if (script_.size() >= actions_max) throw Refusal(409, say("workshop.live-long", actions_max));
     const int before = script_.empty() ? 0 : advance_of(script_.back());

@@ -30,31 +30,31 @@ void RoomPages::open_at(const std::string& address) {
   talk_ = talk_files(course_, lab_, {"http://" + address + port, address, lab_.id == "02"});
 }
 
-HttpResponse RoomPages::get(const HttpRequest& request) const {
+HttpResponse RoomPages::get(const HttpRequest& request, bool is_chinese) const {
   static const Pattern page_of_talk(R"((?:index|slides|card|invitation)(?:\.en|\.zh)?\.html)");
   constexpr std::string_view game = "/game/";
   constexpr std::string_view scheduler = "/scheduler/";
   const std::string& path = request.path;
+  const Pages& pages = is_chinese ? chinese_pages_ : pages_;
   // Redirect to the path with a trailing slash, because a game's links are relative to its folder.
   if (path == "/game" || path == "/scheduler")
     return {200, R"(<meta http-equiv="refresh" content="0; url=)" + path + R"(/">)", "text/html"};
-  if (path.starts_with(game)) return game_file(path.substr(game.size()));
+  if (path.starts_with(game)) return game_file(path.substr(game.size()), pages);
   if (path.starts_with(scheduler)) return scheduler_file(path.substr(scheduler.size()));
   std::string name = path.starts_with('/') ? path.substr(1) : "";
-  const bool reads_chinese = request.header("accept-language").starts_with("zh");
-  if (reads_chinese && (name == "card.html" || name == "index.html"))
+  if (is_chinese && page_of_talk.matches(name) && name.find('.') == name.rfind('.'))
     name.insert(name.find('.'), ".zh");
   if (talk_.contains(name)) return {200, talk_.at(name), media_type_of(name)};
   if (page_of_talk.matches(name)) throw Refusal(404, say("workshop.no-talk", lab_.id));
-  return pages_.get(path, "board.html");
+  return pages.get(path, "board.html");
 }
 
 bool RoomPages::has_scheduler() const {
   return has_content(course_.root / exported_scheduler / "index.html");
 }
 
-HttpResponse RoomPages::game_file(const std::string& name) const {
-  if (!has_game()) return {404, pages_.get("/no-game.html", "").body, "text/html"};
+HttpResponse RoomPages::game_file(const std::string& name, const Pages& pages) const {
+  if (!has_game()) return {404, pages.get("/no-game.html", "").body, "text/html"};
   HttpResponse file = static_file(course_.root / built_raft_game, name);
   file.may_run_webassembly = true;
   return file;

@@ -6,7 +6,8 @@
 //
 // Interface:
 //   open_at(address)   builds the talk's pages, which show the room's address
-//   get(request)       returns the page; throws a Refusal if there is no such page
+//   get(request, is_chinese)   returns the page, in Chinese or in the room's language; throws a
+//                      Refusal if there is no such page
 //   has_game()         has the host built or copied Break Raft into build/game?
 //   has_scheduler()    does build/scheduler hold the game "You Are the Scheduler"?
 //   has_qr_codes()     does the lab have a talk, and is qrencode installed?
@@ -26,21 +27,27 @@ namespace grader::workshop {
 class RoomPages {
  public:
   RoomPages(const Course& course, const Lab& lab)
-      : course_(course), lab_(lab), pages_(course.root) {}
+      : course_(course),
+        lab_(lab),
+        chinese_(course.root, "zh"),
+        pages_(course.root),
+        chinese_pages_(course.root, chinese_, "zh") {}
 
   void open_at(const std::string& address);
-  [[nodiscard]] HttpResponse get(const HttpRequest& request) const;
+  [[nodiscard]] HttpResponse get(const HttpRequest& request, bool is_chinese) const;
+  [[nodiscard]] const Translation& chinese() const { return chinese_; }
   [[nodiscard]] bool has_game() const { return has_raft_game(course_.root); }
   [[nodiscard]] bool has_scheduler() const;
   [[nodiscard]] bool has_qr_codes() const { return talk_.contains("qr-home.svg"); }
 
  private:
-  [[nodiscard]] HttpResponse game_file(const std::string& name) const;
+  [[nodiscard]] HttpResponse game_file(const std::string& name, const Pages& pages) const;
   [[nodiscard]] HttpResponse scheduler_file(const std::string& name) const;
 
   const Course& course_;
   const Lab& lab_;
-  Pages pages_;
+  Translation chinese_;
+  Pages pages_, chinese_pages_;
   GameFiles talk_;
 };
 

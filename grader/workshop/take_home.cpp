@@ -59,6 +59,29 @@ std::set<std::string> work_of_evening(const Course& course, const Lab& lab) {
   return paths;
 }
 
+// The tasks of which `work` holds some of our solution: the handout's starter lacks a stub that the
+// clone's starter has.
+std::set<std::string> tasks_with_our_code(const Course& course, const fs::path& clone,
+                                          const std::set<std::string>& work) {
+  std::set<std::string> tasks;
+  for (const Lab& lab : course.labs) {
+    std::map<std::string, std::string> handed;
+    for (const Starter& starter : derive_starters(course.root, lab))
+      handed[starter.path] = starter.text;
+    for (const Starter& starter : derive_starters(clone, lab)) {
+      if (!work.contains(starter.path)) continue;
+      const auto is_solved = [&](const std::string& line) {
+        return has(line, "not_implemented(") && !has(handed[starter.path], line);
+      };
+      if (std::ranges::none_of(lines_of(starter.text), is_solved)) continue;
+      for (const Task& task : lab.tasks)
+        for (const std::string& file : task.files)
+          if (starter.path == "labs/" + lab.folder + "/" + file) tasks.insert(task.id);
+    }
+  }
+  return tasks;
+}
+
 void back_up(const fs::path& clone, const std::vector<std::string>& paths) {
   const fs::path folder = new_backup_folder(clone);
   for (const std::string& path : paths) write_synced(folder / path, read_text(clone / path));
@@ -80,6 +103,8 @@ void copy_work(const Course& course, const Lab& lab, const fs::path& clone, bool
     write_synced(clone / path, read_text(course.root / path));
     fmt::print("  {}\n", path);
   }
+  for (const std::string& task : tasks_with_our_code(course, clone, work))
+    fmt::print("{}\n", say("take-home.our-code", task));
 }
 
 }  // namespace

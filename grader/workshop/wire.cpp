@@ -51,12 +51,17 @@ std::string media_type_of(const std::filesystem::path& file) {
   return found == types.end() ? "" : found->second;
 }
 
-Pages::Pages(const std::filesystem::path& root) {
+Pages::Pages(const std::filesystem::path& root)
+    : Pages(root, current_translation(), catalogue_language()) {}
+
+Pages::Pages(const std::filesystem::path& root, const Translation& translation,
+             const std::string& language) {
   files_["/base.css"] = {200, std::string(page_file("base.css")), "text/css"};
   files_["/loading.js"] = {200, read_text(root / loading_script), "text/javascript"};
   for (const auto& file : files_under(root / "grader/workshop/pages"))
     if (const std::string type = media_type_of(file); !type.empty())
-      files_["/" + file.filename().string()] = {200, translated_page(file), type};
+      files_["/" + file.filename().string()] = {200, translated_page(file, translation, language),
+                                                type};
 }
 
 const HttpResponse& Pages::get(const std::string& path, const std::string& index) const {

@@ -15,6 +15,7 @@
 // Thread rule: pure functions and values.
 #pragma once
 
+#include <grader/course/translation.hpp>
 #include <grader/workshop/http.hpp>
 
 #include <nlohmann/json.hpp>
@@ -40,7 +41,9 @@ std::string media_type_of(const std::filesystem::path& file);
 
 class Pages {
  public:
-  explicit Pages(const std::filesystem::path& root);
+  explicit Pages(const std::filesystem::path& root);  // in the current language
+  Pages(const std::filesystem::path& root, const Translation& translation,
+        const std::string& language);
   // Returns the file at `path`. For the path "/" it returns the file named `index`.
   [[nodiscard]] const HttpResponse& get(const std::string& path, const std::string& index) const;
 

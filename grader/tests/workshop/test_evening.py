@@ -54,3 +54,7 @@ class Evening(RoomTest):
             self.assertRegex(grade(folder, "next"), r"(?s)21 of 21.*join --node")
         self.all_have(*["PASS"] * 21)
         self.assertEqual(len(re.findall('class="pass"', self.shown("done"))), 63)
+
+        self.host.ask("/remove", id=self.board()["pairs"][0]["id"])
+        until(lambda: "the host has removed your pair" in subprocess.run(
+            [ROOT / "build/grader/grader", "run", "3a.01"], cwd=folders[0], capture_output=True, text=True).stderr, 120)

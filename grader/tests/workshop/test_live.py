@@ -59,9 +59,19 @@ class Live(RoomTest):
         self.assertEqual(len(set(names)), 3)
         self.assertEqual((self.home / names[0]).read_text(), first)
 
+    def test_a_value_is_any_short_text_and_its_capsule_opens(self):
+        self.play("live")
+        [leader] = self.leaders("advance 8000")
+        values = ["hello world", "你好，世界", 'a"b\\c']
+        view = self.act(*(f"propose {leader} {value}" for value in values), "advance 500", "save")
+        self.assertEqual([entry["text"] for entry in view["nodes"][0]["log"] if entry["text"]], values)
+        self.play("live", "--open", self.home / view["capsule"])
+        self.assertEqual(self.act("look")["nodes"], view["nodes"])
+
     def test_only_known_actions_run(self):
         self.play("live")
-        for action in ("kill 6", "start", "propose 1 a;kill 1", "advance 9999999", "look\nkill 1"):
+        for action in ("kill 6", "start", "propose 1 a;kill 1", "advance 9999999", "look\nkill 1", "propose 1 ",
+                       "propose 1 a\nheal"):
             self.assertEqual(self.page.send("/act", {"action": action})[0], 400)
 
     def test_a_broken_rule_stops_time_and_its_capsule_replays_to_the_same_event(self):
@@ -71,6 +81,7 @@ class Live(RoomTest):
         view = until(lambda: (lambda view: "broken" in view and view)(
             self.act(*cuts, "advance 700", "advance 633", "heal", "step", "advance 400")), 120)
         self.assertEqual(view["broken"]["rule"], "raft.one-vote", view["broken"])
+        self.assertIn(view["broken"]["node"], range(1, 6))
         self.assertEqual(self.act("advance 100")["event"], view["event"])
         [capsule] = (self.home / ".grader/capsules").iterdir()
         code, printed = self.command(self.home, "live", "--program", WORK / "live-mutant", "--replay", capsule)

@@ -101,6 +101,17 @@ def test_work_in_the_clone_is_replaced_only_on_request_and_backed_up(evening, cl
     assert [file.read_bytes() for file in clone.glob(f".grader/backup/*/{votes}")] == [before[votes]]
 
 
+def test_a_guest_is_told_which_tasks_bring_our_solution(grade, scratch, take_home, tmp_path):
+    folder = scratch(f"{WORK.name}/take-home-bonus") / "evening"
+    grade("handout", folder, "--through", "01", "--workshop", "01")
+    for part in ("labs", "solutions"):
+        shutil.copytree(ROOT / part / "01-ownership", tmp_path / part / "01-ownership")
+    assert "reset 1b" not in take_home(tmp_path, course=folder).stdout
+    with open(folder / "labs/01-ownership/src/patina/rc.hpp", "a") as bonus:
+        bonus.write("// one line\n")
+    assert "./grade reset 1b" in take_home(tmp_path, course=folder).stdout
+
+
 def test_a_wrong_folder_is_explained(evening, clone, take_home):
     for folder in (evening, clone / "missing", clone / "labs", clone / RAFT / "votes.hpp"):
         assert "git clone" in take_home(folder, status=2).stderr

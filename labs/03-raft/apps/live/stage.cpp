@@ -78,7 +78,8 @@ void Stage::carry_out(const std::string& action) {
   std::istringstream words(action);
   std::string verb, value;
   sim::ActorId first = 0;
-  words >> verb >> first >> value;
+  std::getline(words >> verb >> first >> std::ws, value);
+  running_ = verb == "propose" || verb == "restart" ? first : 0;
   if (verb == "start") {
     testkit::raft::ClusterOptions options;
     options.nodes = nodes;
@@ -140,6 +141,8 @@ void Stage::set_links() {
 }
 
 void Stage::before(const sim::Event& event) {
+  if (event.kind == sim::EventKind::deliver || event.kind == sim::EventKind::timer)
+    running_ = event.actor;
   if (event.kind == sim::EventKind::send) flights_[event.message] = {*event.payload, event.at};
   if (event.kind == sim::EventKind::deliver || event.kind == sim::EventKind::lose)
     flights_.erase(event.message);
@@ -167,10 +170,11 @@ void Stage::narrate(const std::string& line) {
 }
 
 void Stage::note_broken(std::string_view rule, std::string_view sentence) {
-  if (!broken_) broken_ = {std::string(rule), std::string(sentence)};
+  if (!broken_) broken_ = {std::string(rule), std::string(sentence), running_};
 }
 
 void Stage::fail(std::string_view rule, std::string_view sentence, std::vector<std::uint64_t>) {
+  running_ = 0;  // the referee's sentence names the nodes itself
   note_broken(rule, sentence);
   throw TimeStops();
 }
@@ -215,7 +219,9 @@ std::string Stage::view() const {
                                {"text", raft->describe()},
                                {"left_ms", (flight.sent + delay - world_.now()) / 1ms}});
   }
-  if (broken_) all["broken"] = {{"rule", broken_->rule}, {"sentence", broken_->sentence}};
+  if (broken_)
+    all["broken"] = {
+        {"rule", broken_->rule}, {"sentence", broken_->sentence}, {"node", broken_->node}};
   return all.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

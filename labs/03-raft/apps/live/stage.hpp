@@ -56,6 +56,7 @@ class Stage final : private sim::Run, private sim::Observer {
   };
   struct Broken {
     std::string rule, sentence;
+    sim::ActorId node = 0;  // whose code has failed; 0 if that is unknown
   };
 
   [[nodiscard]] std::uint64_t seed() const override { return seed_; }
@@ -88,6 +89,7 @@ class Stage final : private sim::Run, private sim::Observer {
   std::map<sim::ActorId, std::string> told_;  // the last line logged about each node
   std::deque<std::string> story_;             // the latest lines of the page's event log
   std::uint64_t deliveries_ = 0;
+  sim::ActorId running_ = 0;  // the node that got the latest input
   std::optional<Broken> broken_;
   bool has_met_stub_ = false;
 };
