@@ -7,6 +7,7 @@ import shutil
 
 import pytest
 from rooms import ROOT, WORK
+from served_pages import Site
 
 RAFT = "03-raft/src/patina/raft"
 
@@ -20,6 +21,28 @@ def workshop_program(run):
 @pytest.fixture(scope="session")
 def chromium(need):
     need("chromium")
+
+
+@pytest.fixture(scope="session")
+def browser_folder(run, need):
+    folder = shutil.copytree(ROOT / "grader/tests/workshop/browser", ROOT / "build/browser", dirs_exist_ok=True)
+    done = run(need("npm"), "install", "--ignore-scripts", "--no-audit", "--prefer-offline", cwd=folder, status=None)
+    if done.returncode != 0:
+        pytest.skip(f"npm cannot install axe-core: {done.stderr.splitlines()[0]}")
+    return folder
+
+
+@pytest.fixture(scope="session")
+def browse(run, need, browser_folder):
+    """Runs a script of browser/, and returns what it prints."""
+    return lambda script, *words, **options: run(
+        "node", script, need("chromium"), *words, cwd=browser_folder, **options).stdout
+
+
+@pytest.fixture
+def site(request):
+    with Site(request) as started:
+        yield started
 
 
 @pytest.fixture(scope="session")

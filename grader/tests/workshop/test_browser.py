@@ -6,7 +6,6 @@
 import http.server
 import json
 import re
-import shutil
 import threading
 
 import pytest
@@ -15,22 +14,6 @@ from rooms import ROOT, WORK, Caller, FinaleTest, page, until
 pytestmark = pytest.mark.full
 DATA = ROOT / "grader/tests/data"
 STATUS = ROOT / "labs/05-cluster/apps/patina/status"
-
-
-@pytest.fixture(scope="module")
-def browser_folder(run, need):
-    folder = shutil.copytree(ROOT / "grader/tests/workshop/browser", ROOT / "build/browser", dirs_exist_ok=True)
-    done = run(need("npm"), "install", "--ignore-scripts", "--no-audit", "--prefer-offline", cwd=folder, status=None)
-    if done.returncode != 0:
-        pytest.skip(f"npm cannot install axe-core: {done.stderr.splitlines()[0]}")
-    return folder
-
-
-@pytest.fixture(scope="module")
-def browse(run, need, browser_folder):
-    """Runs a script of browser/, and returns what it prints."""
-    return lambda script, *words, **options: run(
-        "node", script, need("chromium"), *words, cwd=browser_folder, **options).stdout
 
 
 @pytest.fixture(scope="module")

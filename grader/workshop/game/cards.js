@@ -3,7 +3,7 @@
 
 // Draws the text cards for the player: a level's goal, and the verdict at the level's end.
 import { attacks, isTask, lesson } from "./levels.js";
-import { isWon } from "./position.js";
+import { isLessonStuck, isWon } from "./position.js";
 import { button, drawBrief, drawLesson, drawWayOn, drawWin, heading, html, labelled, movesOf, say, setup } from "./shell.js";
 
 /** @import {Position} from "./position.js" */
@@ -28,12 +28,13 @@ export function drawVerdict(position) {
   const attack = attacks.get(level);
   if (level === "0" && isWon(position))
     return [...heading(say("lesson.done"), say("lesson.end.title")), html("p", {}, say("lesson.end")), drawWayOn(level)];
-  if (!harm) return [];
+  const stuck = isLessonStuck(position) ? [html("p", {}, say("own.stuck")), html("p", {}, say("own.advice"))] : [];
+  if (!harm) return stuck.length > 0 ? [...heading(say("harm.at", movesOf(position)), say("own.stuck.title")), ...stuck] : [];
   const title = say(`harm.${harm.kind}.title`);
   const how = html("p", {},
     say(`harm.${harm.kind}`, harm.node, harm.rival, now.nodes[harm.node - 1]?.term, harm.index, harm.text));
   if (!attack || !isWon(position))
-    return [...heading(say("harm.at", movesOf(position)), title), how, html("p", {}, say("harm.undo"))];
+    return [...heading(say("harm.at", movesOf(position)), title), how, ...stuck, html("p", {}, say("harm.undo"))];
 
   const report = html("a", { href: `https://github.com/${attack.report}`, target: "_blank" }, say("win.report"));
   return [...drawWin(position, title, how, say("win.shorten")),

@@ -3,6 +3,7 @@
 
 // Asks the C++ code to play a script and to return the resulting view. That code runs either as WebAssembly in the
 // browser, or as a native program on the learner's machine.
+import { isTask } from "./levels.js";
 import { askProgram, ProgramFailure, say, setup } from "./shell.js";
 import { viewFrom } from "./view.js";
 
@@ -31,6 +32,6 @@ export async function viewOf(raft, script) {
   const { records } = /** @type {Answer} */ (await ask(`${raft} ${script.replaceAll("\0", "")}`));
   const [{ t, text }] = records;
   if (t === "error") throw new Error(say("trouble.script", text));
-  if (t === "failure") throw new ProgramFailure(text);
+  if (t === "failure") throw new ProgramFailure(setup.native && !isTask(raft) ? say("own.failure", text, say("own.advice")) : text);
   return viewFrom(records);
 }

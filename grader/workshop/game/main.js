@@ -6,7 +6,7 @@
 import { drawMission, drawVerdict } from "./cards.js";
 import { drawDeliverAll } from "./controls.js";
 import { attacks, isLevel, isTask, movesMax } from "./levels.js";
-import { copyOf, isOver, isWon, openScript, positionAt, setupOf, wantedMove } from "./position.js";
+import { copyOf, isOver, isWon, openScript, positionAt, reset, setupOf, wantedMove } from "./position.js";
 import { say, setup, showAgain, startGame } from "./shell.js";
 import { drawStage, keepSelection, select, wayTo } from "./stage.js";
 
@@ -37,6 +37,7 @@ startGame({
   drawVerdict,
   drawBar: drawDeliverAll,
   actions: {
+    reset,
     select(subject) {
       select(subject);
       showAgain();

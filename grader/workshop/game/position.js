@@ -5,7 +5,7 @@
 // won or over.
 import { viewOf } from "./engine.js";
 import { attacks, lesson } from "./levels.js";
-import { ProgramFailure, troubleOf } from "./shell.js";
+import { currentPosition, navigate, ProgramFailure, setup, troubleOf } from "./shell.js";
 
 /** @import {View} from "./view.js" */
 /** @typedef {import("./shell.js").Position<View>} Position */
@@ -22,12 +22,25 @@ export const wantedMove = ({ level, at }) => (level === "0" ? lesson[at] : undef
 
 /** @param {Position} position */
 export function isWon({ level, at, view }) {
-  if (level === "0") return at === lesson.length;
+  if (level === "0") return at === lesson.length && view.harm === undefined;
   return attacks.has(level) && view.harm !== undefined && view.harm.kind !== "unfair";
 }
 
+/** Can the lesson not go on? That happens only if it runs on a learner's Raft, and that Raft is wrong.
+ * @param {Position} position */
+export function isLessonStuck(position) {
+  const { harm, now: { nodes, messages } } = position.view;
+  const [verb, node, receiver] = wantedMove(position)?.split(" ") ?? [];
+  const isLeader = nodes[Number(node) - 1]?.role === "leader";
+  if (harm) return position.level === "0";
+  if (verb === "deliver") return !messages.some(({ from, to }) => `${from} ${to}` === `${node} ${receiver}`);
+  if (verb === "stabilize") return messages.length === 0;
+  if (verb === "campaign") return isLeader;
+  return ["propose", "read"].includes(verb) && !isLeader;
+}
+
 /** @param {Position} position */
-export const isOver = (position) => position.view.harm !== undefined || isWon(position);
+export const isOver = (position) => position.view.harm !== undefined || isWon(position) || isLessonStuck(position);
 
 /** @type {(level: string, commands: string[], at: number) => Promise<Position>} */
 export async function positionAt(level, commands, at) {
@@ -51,10 +64,15 @@ async function positionBeforeFailure(level, script) {
   return position;
 }
 
-/** @type {(level: string, script: string, at: number) => Promise<Position>} */
+/** A script that names no number of nodes gets that of its level. A script of the ./grade command gets the tests' three
+ * nodes instead, so that the page shows what the test has seen.
+ * @type {(level: string, script: string, at: number) => Promise<Position>} */
 export async function openScript(level, script, at) {
+  const opening = attacks.get(level)?.opening;
+  if (opening && !/\bnodes\b/.test(script))
+    return openScript(level, `${script && script === setup.script ? "nodes 3" : opening};${script}`, at + 1);
   try {
-    const view = await viewOf(raftOf(level), script || (attacks.get(level)?.opening ?? ""));
+    const view = await viewOf(raftOf(level), script);
     const { commands } = view;
     const leavesLesson = level === "0" && commands.some((command, i) => command !== lesson[i]);
     const played = Math.min(commands.length, Math.max(at, setupOf(commands)));
@@ -65,6 +83,14 @@ export async function openScript(level, script, at) {
     if (error instanceof ProgramFailure) return positionBeforeFailure(level, script);
     throw error;
   }
+}
+
+/** Goes back to the first move. A level that has a number of nodes of its own gets that number again. */
+export async function reset() {
+  const { level, commands } = currentPosition();
+  const opening = attacks.get(level)?.opening;
+  const script = opening && !commands.includes(opening) ? [opening] : commands;
+  navigate(await positionAt(level, script, setupOf(script)));
 }
 
 /** The text for "Copy script". For a level with a bug, it has the format of attacks.txt.

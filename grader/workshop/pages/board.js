@@ -3,55 +3,25 @@
 
 // The board. On the host's port it has the controls too; on the guests' port it asks for the code.
 import { ClusterPicture } from "./cluster.js";
-import { byId, html, post, prefersStillness, redraw } from "./dom.js";
+import { byId, html, keep, kept, post, prefersStillness, redraw, releaseFocusAfterClicks } from "./dom.js";
+import { drawPairs, projector } from "./pairs.js";
 import { adviceFor } from "./story.js";
 import { phaseAt } from "./timetables.js";
 import { say } from "./words.js";
 
 // In a container the controls need a key. It leaves the address bar, which the projector shows.
-const key = new URLSearchParams(location.search).get("key") ?? history.state;
-if (key) history.replaceState(key, "", "/");
+const key = new URLSearchParams(location.search).get("key") ?? kept("key");
+if (key) history.replaceState({ ...history.state, key }, "", "/");
 if (key) localStorage.setItem("host-key", key);  // the slides need it for the join line
 const headers = key ? { "X-Host-Key": key } : {};
+const ask = (path, body) => post(path, body, { headers, signal: AbortSignal.timeout(8000) });
 
 let code = location.hash.slice(1) || undefined;
 let view;
 let viewedAt = 0;
-let alarmUntil = 0;
-let chosen = 0;  // the cluster on the screen
+let refusal = "";  // why the latest control has failed; shown until a control succeeds
+let chosen = kept("cluster") ?? 0;  // the cluster on the screen
 const picture = new ClusterPicture(byId("finale"));
-
-function cellOf(verdict) {
-  if (verdict === "PASS") return html("td", { class: "pass", title: say("board.passes") }, "✓");
-  if (verdict === "BUILD" || verdict === "REFUSED") return html("td", { class: "build", title: verdict }, "!");
-  const isOpen = ["", "NOT_IMPLEMENTED", "SKIPPED", "GRADER_ERROR"].includes(verdict);
-  return isOpen ? html("td", { title: say("board.open") }, "·") : html("td", { class: "fail", title: verdict }, "✕");
-}
-
-function tableOf(pairs) {
-  const steps = view.steps.map((step, i) => html("th", { scope: "col", title: step }, html("span", {}, view.heads[i])));
-  const rows = pairs.map(({ name, verdicts, isUp }) => {
-    const isDone = verdicts.slice(0, view.path_size).every((each) => each === "PASS");
-    const tone = isUp ? "warn" : isDone ? "good" : "";
-    const mark = (isUp ? "↑ " : "") + (isDone ? "★ " : "");
-    const cells = verdicts.map(cellOf);
-    for (const cell of cells.slice(view.path_size)) cell.classList.add("bonus");
-    return html("tr", {}, html("th", { scope: "row", class: tone }, mark, html("bdi", {}, name)), ...cells);
-  });
-  const head = html("tr", {}, html("th", {}, say("board.pair")), ...steps);
-  return html("div", {}, html("table", {}, html("thead", {}, head), html("tbody", {}, ...rows)));
-}
-
-// As many columns as it takes to get everybody onto one screen.
-function drawPairs() {
-  const pairs = view.pairs.map(({ name, verdicts, hand_s }) => ({ name, verdicts, isUp: hand_s !== null }));
-  const columns = pairs.length > 40 ? 4 : pairs.length > 16 ? 2 : 1;
-  const rows = Math.ceil(pairs.length / columns);
-  byId("pairs").className = pairs.length > 40 ? "crowd" : pairs.length > 24 ? "many" : "";
-  byId("pairs").classList.toggle("narrow", columns > 1 || view.steps.length > 15 || innerWidth < 1500);
-  redraw(byId("pairs"), [pairs, view.steps], () =>
-    Array.from({ length: columns }, (_, i) => tableOf(pairs.slice(i * rows, (i + 1) * rows))));
-}
 
 function drawClock() {
   const minutes = Math.floor((view.clock_s ?? 0) / 60);
@@ -61,15 +31,21 @@ function drawClock() {
   byId("progress").value = minutes;
 }
 
-function drawHelp() {
+// Lists the hands that have been up longest, as many as leave room for the other cards.
+function drawHands() {
   const hands = view.pairs.filter((pair) => pair.hand_s !== null).sort((a, b) => b.hand_s - a.hand_s);
-  const shown = hands.slice(0, 6).map(({ id, name }) => ({ id, name }));
+  const listed = hands.slice(0, 6).map(({ id, name }) => ({ id, name }));
   byId("hands-card").hidden = hands.length === 0;
-  redraw(byId("hands"), [shown, hands.length], () => [
-    ...shown.map(({ id, name }) =>
-      html("li", {}, html("bdi", {}, name), view.host ? html("button", { "data-post": "/lower", "data-id": id }, say("board.lower")) : "")),
-    hands.length > shown.length ? html("li", { class: "faint" }, say("board.more", hands.length - shown.length)) : "",
-  ]);
+  redraw(byId("hands"), listed, () => listed.map(({ id, name }) =>
+    html("li", {}, html("bdi", {}, name), view.host ? html("button", { "data-post": "/lower", "data-id": id }, say("board.lower")) : "")));
+  for (let count = listed.length; count > 0; --count) {
+    [...byId("hands").children].forEach((item, i) => (item.hidden = i >= count));
+    byId("more-hands").textContent = hands.length > count ? say("board.more", hands.length - count) : "";
+    if (!projector.matches || byId("help").scrollHeight <= byId("help").clientHeight) break;
+  }
+}
+
+function drawStuck() {
   const { stuck } = view;
   byId("stuck").hidden = !stuck;
   if (!stuck) return;
@@ -129,7 +105,10 @@ function drawControls() {
   document.body.className = "hosting";
   byId("ready").textContent = say("board.waiting", view.finale.waiting);
   const pairs = view.pairs.map(({ id, name }) => ({ id, name }));
-  redraw(byId("pair"), pairs, () => pairs.map(({ id, name }) => html("option", { value: id }, name)));
+  const selected = byId("pair").value;
+  redraw(byId("pair"), pairs, () => [{ id: "", name: "…" }, ...pairs].map(({ id, name }) =>
+    Object.assign(html("option", { value: id }, name), { selected: String(id) === selected })));
+  byId("remove").disabled = !byId("pair").value;
 }
 
 function draw() {
@@ -141,28 +120,28 @@ function draw() {
     part.hidden = !on.includes(screen) || !(lab === "talk" ? view.has_talk : lab.includes(view.lab));
   }
   byId("controls").hidden = !view.host;
-  drawPairs();
   drawClock();
-  drawHelp();
+  drawStuck();
   drawFinale();
   drawAdvice();
   drawVolunteers();
   drawClosing();
   if (view.host) drawControls();
+  drawPairs(view);  // these two get the space that is left
+  drawHands();
 }
 
-function alarm(sentence, forMs = 0) {
-  byId("alarm").textContent = sentence;
-  byId("alarm").hidden = false;
-  alarmUntil = performance.now() + forMs;
+function alarm(sentence) {
+  redraw(byId("alarm"), sentence, () => [sentence]);
+  byId("alarm").hidden = !sentence;
 }
 
 async function refresh() {
   if (!byId("ask").hidden) return;
   try {
-    view = await post("/board", { code }, headers);
+    view = await ask("/board", { code });
     viewedAt = performance.now();
-    if (viewedAt > alarmUntil) byId("alarm").hidden = true;
+    alarm(refusal);
     draw();
   } catch (error) {
     if (error.status === 400 || error.status === 403) byId("ask").hidden = false;
@@ -171,13 +150,17 @@ async function refresh() {
 }
 
 const control = (path, id, cluster = chosen) =>
-  post(path, { id: Number(id ?? 0), cluster }, headers).catch((error) => alarm(error.message, 8000));
+  ask(path, { id: Number(id ?? 0), cluster }).then(() => "", (error) => (error.status ? error.message : say("board.unheard")))
+    .then((sentence) => alarm(refusal = sentence));
 const controlAll = (path, applies) => view.finale.clusters.forEach(({ nodes }, cluster) =>
   nodes.filter(applies).forEach(({ id }) => control(path, id, cluster)));
 
+releaseFocusAfterClicks();
+byId("hint-box").open = kept("hint");
+byId("hint-box").addEventListener("toggle", ({ target }) => keep({ hint: target.open }));
 document.addEventListener("click", ({ target: { dataset } }) => {
   if (dataset.post) control(dataset.post, dataset.id);
-  if (dataset.cluster) chosen = Number(dataset.cluster);
+  if (dataset.cluster) keep({ cluster: (chosen = Number(dataset.cluster)) });
 });
 // The drawing changes between the two halves of a click.
 byId("finale").addEventListener("pointerdown", ({ target, button }) => {
@@ -189,7 +172,7 @@ byId("restart").addEventListener("click", () => controlAll("/restart", (node) =>
 byId("start").addEventListener("click", () => (view.clock_s === null || confirm(say("board.reset"))) && control("/clock"));
 byId("remove").addEventListener("click", () => {
   const [pair] = byId("pair").selectedOptions;
-  if (pair && confirm(say("board.remove", pair.text))) control("/remove", pair.value);
+  if (pair.value && confirm(say("board.remove", pair.text))) control("/remove", pair.value);
 });
 byId("ask").addEventListener("submit", (event) => {
   event.preventDefault();

@@ -71,11 +71,22 @@ const drawLinks = (view, places) => view.nodes.flatMap(({ id: a }) => view.nodes
     svg("line", { ...ends, class: "handle", "data-act": `${cut ? "link" : "cut"} ${a} ${b}` })];
 }));
 
-/** Fits a name into 16 columns, where a Chinese character or an emoji takes two. @param {string} name */
-function shorten(name) {
-  let columns = 0;
-  const kept = [...name].filter((character) => (columns += character >= "\u2e80" ? 2 : 1) <= 15);
-  return columns <= 16 ? name : `${kept.join("")}…`;
+/** A Chinese character or an emoji takes two columns. @param {string[]} characters */
+const columnsOf = (characters) => characters.reduce((sum, character) => sum + (character >= "\u2e80" ? 2 : 1), 0);
+
+/** Draws a name in full. A name of more than 16 columns takes two lines, which are squeezed if they are still too wide.
+ * @type {(name: string, look: string, isTop: boolean) => Element[]} */
+function drawName(name, look, isTop) {
+  const characters = [...name];
+  const blank = characters.lastIndexOf(" ", 15);
+  const cut = blank >= characters.length - 16 && blank > 0 ? blank : Math.ceil(characters.length / 2);
+  const lines = columnsOf(characters) <= 16 ? [characters] : [characters.slice(0, cut), characters.slice(cut)];
+  const first = isTop ? -radius - 20 - 24 * (lines.length - 1) : radius + 38;
+  return lines.map((line, i) => svg("text", {
+    y: first + 24 * i,
+    class: lines.length > 1 ? `${look} long` : look,
+    ...(columnsOf(line) > 18 && { textLength: 200, lengthAdjust: "spacingAndGlyphs" }),
+  }, line.join("")));
 }
 
 /** Draws a node. The ring around it shows how much of its election timeout is left.
@@ -93,8 +104,7 @@ function drawNode(view, node, place, isTop) {
     svg("text", { y: -17, class: "big" }, nameOf(node.id)),
     svg("text", { y: 10 }, say(`role.${role}`)),
     svg("text", { y: 35 }, node.term === undefined ? "" : say("node.term", node.term)),
-    svg("text", { y: isTop ? -radius - 20 : radius + 38, class: node.name && !node.is_reference ? "name guest" : "name" },
-      shorten(name)));
+    ...drawName(name, node.name && !node.is_reference ? "name guest" : "name", isTop));
 }
 
 /** @param {Message} message */

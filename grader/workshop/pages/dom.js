@@ -32,13 +32,29 @@ export function redraw(element, data, children) {
   element.replaceChildren(...children());
 }
 
-/** @type {(path: string, body: object, headers?: object) => Promise<unknown>} */
-export async function post(path, body, headers = {}) {
+/** A clicked control gives up the focus, so that Space or Enter does not press it again. A control that was pressed
+ * with the keyboard keeps the focus. */
+export function releaseFocusAfterClicks() {
+  addEventListener("click", ({ target, detail }) => {
+    const control = target instanceof Element && target.closest("button, summary");
+    if (detail > 0 && control instanceof HTMLElement) control.blur();
+  }, true);
+}
+
+/** What the page has stored in its entry of the browser's history, which a reload keeps. @param {string} name */
+export const kept = (name) => history.state?.[name];
+
+/** @param {Record<string, unknown>} values */
+export const keep = (values) => history.replaceState({ ...history.state, ...values }, "");
+
+/** `options` are those of fetch(). There is no time limit unless they set one.
+ * @type {(path: string, body: object, options?: {headers?: object, signal?: AbortSignal}) => Promise<unknown>} */
+export async function post(path, body, { headers, signal } = {}) {
   const response = await fetch(path, {
     method: "POST",
     headers: { "Content-Type": "application/json", ...headers },
     body: JSON.stringify(body),
-    signal: AbortSignal.timeout(8000),
+    signal,
   });
   if (response.ok) return response.json();
   throw Object.assign(new Error(await response.text()), { status: response.status });

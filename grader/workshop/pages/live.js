@@ -3,25 +3,33 @@
 
 // The page drives the simulator's time: while it is paused or closed, nothing happens.
 import { ClusterPicture } from "./cluster.js";
-import { byId, html, post, prefersStillness, redraw } from "./dom.js";
+import { byId, html, keep, kept, post, prefersStillness, redraw, releaseFocusAfterClicks } from "./dom.js";
 import { isCut, roleOf } from "./story.js";
 import { nameOf, say } from "./words.js";
 
 const picture = new ClusterPicture(byId("cluster"));
-let isPlaying = !prefersStillness;
+let isPlaying = kept("isPlaying") ?? !prefersStillness;
 let view = {};
-let values = 1;
+let values = kept("values") ?? 1;
+let refusal = "";  // why the latest action has failed; shown until the next click succeeds
 let queue = Promise.resolve();
 
 function setPlaying(value) {
   isPlaying = value;
+  keep({ isPlaying });
   byId("play").textContent = say(isPlaying ? "live.pause" : "live.play");
 }
 
-function alarm(...lines) {
+function drawAlarm() {
+  const { broken } = view;
+  const story = broken ? [broken.rule ? say("live.broken", broken.rule) : say("live.stopped"),
+    broken.node && say("live.in-node", nameOf(broken.node)), broken.says, broken.sentence] : [];
+  const lines = [refusal, ...story].filter(Boolean);
   byId("alarm").hidden = lines.length === 0;
   redraw(byId("alarm"), lines, () => lines.map((line, i) => html("p", {}, i ? line : html("strong", {}, line))));
 }
+
+const showNewest = (log) => (log.scrollLeft = log.scrollWidth);
 
 function logOf(node) {
   const entries = (node.log ?? []).map((entry) =>
@@ -31,19 +39,22 @@ function logOf(node) {
 }
 
 function drawNodes() {
-  const table = byId("nodes");
-  redraw(table, view.nodes.length, () =>
+  const list = byId("nodes");
+  redraw(list, view.nodes.length, () =>
     view.nodes.map((node) =>
-      html("tr", {}, html("th", { scope: "row" }, nameOf(node.id)), html("td", {}, html("button")),
-        html("td", {}, html("button", { "data-act": `propose ${node.id}` }, say("live.propose"))), html("td"), html("td"))));
+      html("li", {}, html("b", {}, nameOf(node.id)), html("span"), html("button"),
+        html("button", { "data-act": `propose ${node.id}` }, say("live.propose")),
+        html("div", { class: "log", tabindex: 0, role: "group", "aria-label": say("live.log", nameOf(node.id)) }))));
   view.nodes.forEach((node, i) => {
-    const [, life, propose, role, log] = table.children[i].children;
+    const [, role, life, propose, log] = list.children[i].children;
     const verb = node.role === "down" ? "restart" : "kill";
-    redraw(life.firstChild, verb, () => [say(`live.${verb}`)]);
-    life.firstChild.dataset.act = `${verb} ${node.id}`;
-    propose.hidden = view.task === "3a";
+    redraw(life, verb, () => [say(`live.${verb}`)]);
+    life.dataset.act = `${verb} ${node.id}`;
+    propose.hidden = log.hidden = view.task === "3a";
     role.textContent = say(`role.${roleOf(view, node)}`);
+    const newest = log.lastChild;
     redraw(log, [node.log, node.commit, node.snapshot], () => logOf(node));
+    if (log.lastChild !== newest) showNewest(log);
   });
   byId("proposal").hidden = view.task === "3a";
 }
@@ -63,10 +74,7 @@ function drawLinks() {
 }
 
 function draw() {
-  const { broken } = view;
-  if (!broken) alarm();
-  else if (broken.rule) alarm(say("live.broken", broken.rule), broken.says ?? "", broken.sentence);
-  else alarm(say("live.stopped"), broken.sentence);
+  drawAlarm();
   if (view.capsule) {
     byId("capsule").hidden = false;
     byId("capsule").replaceChildren(say("live.replay"), html("code", {}, `./grade replay ${view.capsule}`));
@@ -82,17 +90,29 @@ function draw() {
   redraw(byId("flights"), flights, () => flights.map((line) => html("li", {}, line)));
 }
 
+// Resolves to true iff the program has taken the action.
 function act(action) {
+  const isClick = !action.startsWith("advance");
   queue = queue.then(async () => {
     try {
       view = await post("/act", { action });
+      if (isClick) refusal = "";
       draw();
+      return true;
     } catch (error) {
-      setPlaying(false);
-      alarm(error.status ? error.message : say("live.ended"));
+      if (!isClick) setPlaying(false);
+      refusal = error.status ? error.message : say("live.ended");
+      drawAlarm();
+      return false;
     }
   });
   return queue;
+}
+
+async function propose(action) {
+  if (!await act(`${action} ${byId("value").value.trim()}`)) return;
+  byId("value").value = `v${++values}`;
+  keep({ values });
 }
 
 function isolateLeader() {
@@ -101,23 +121,28 @@ function isolateLeader() {
 }
 
 function choose(target) {
-  let action = target.closest("[data-act]")?.dataset.act;
+  const action = target.closest("[data-act]")?.dataset.act;
   if (!action) return;
   if (action === "isolate") return isolateLeader();
   if (action === "step") setPlaying(false);
   if (action === "new") byId("capsule").hidden = true;
-  if (action.startsWith("propose")) {
-    action += ` ${byId("value").value.trim()}`;
-    byId("value").value = `v${++values}`;
-  }
+  if (action.startsWith("propose")) return propose(action);
   act(action);
 }
 
 // The drawing changes between the two halves of a click.
 document.addEventListener("pointerdown", ({ target }) => target.closest("svg") && choose(target));
 document.addEventListener("click", ({ target }) => target.closest("button") && choose(target));
-byId("play").addEventListener("click", () => setPlaying(!isPlaying));
+byId("play").addEventListener("click", () => {
+  setPlaying(!isPlaying);
+  act("look");
+});
+byId("speed").addEventListener("change", ({ target }) => keep({ speed: target.value }));
+addEventListener("resize", () => document.querySelectorAll(".log").forEach(showNewest));
+releaseFocusAfterClicks();
 
+byId("speed").value = kept("speed") ?? byId("speed").value;
+byId("value").value = `v${values}`;
 setPlaying(isPlaying);
 await act("look");
 for (let owedMs = 0, before = performance.now(); ; ) {

@@ -5,7 +5,7 @@
 // answer. grader/tests/workshop/test_slides.py records runs.json. The pages load this module as a classic script
 // (../classic_script.hpp), so that they also work from file://.
 import { ClusterPicture } from "./cluster.js";
-import { byId, html, post } from "./dom.js";
+import { byId, html, post, releaseFocusAfterClicks } from "./dom.js";
 import runs from "./runs.json" with { type: "json" };
 import { say } from "./words.js";
 
@@ -70,43 +70,82 @@ function setNamesAsCode(prose) {
 }
 
 const slides = [...document.querySelectorAll("section")];
+const bugs = [...document.querySelectorAll(".bug")];
+const place = { slide: 1, bug: 1, hasNotes: false };
 
-/** Moves `by` slides forwards or back. The current slide's number is kept in the URL's fragment.
- * @param {number} by */
-function turn(by) {
-  const number = Math.min(Math.max((parseInt(location.hash.slice(1)) || 1) + by, 1), slides.length);
-  history.replaceState(null, "", `#${number}`);
-  slides.forEach((slide, i) => slide.classList.toggle("current", i + 1 === number));
-  byId("place").textContent = `${number} / ${slides.length}`;
+const currentAnswer = () => slides[place.slide - 1].querySelector("details");
+const listsAllSlides = () => !byId("next").offsetParent;
+
+/** @type {(number: number, count: number) => number} */
+const within = (number, count) => Math.max(1, Math.min(number || 1, count));
+
+/** Shows `place`, and writes it into the URL's fragment, as in #2&bug=3&notes&answer. A reload and the link to the other
+ * language then lead to the same picture. */
+function showPlace() {
+  slides.forEach((slide, i) => slide.classList.toggle("current", i + 1 === place.slide));
+  bugs.forEach((bug, i) => {
+    bug.classList.toggle("chosen", i + 1 === place.bug);
+    byId("bugs").children[i].setAttribute("aria-current", String(i + 1 === place.bug));
+  });
+  document.body.classList.toggle("with-notes", place.hasNotes);
+  byId("place").textContent = `${place.slide} / ${slides.length}`;
+  const fields = [place.slide, place.bug > 1 && `bug=${place.bug}`, place.hasNotes && "notes", currentAnswer()?.open && "answer"];
+  const fragment = `#${fields.filter(Boolean).join("&")}`;
+  if (fragment !== location.hash) history.replaceState(null, "", fragment);
+  for (const link of document.querySelectorAll(".languages a"))
+    if (link instanceof HTMLAnchorElement) link.hash = fragment;
 }
 
-byId("back").addEventListener("click", () => turn(-1));
+/** @param {Partial<typeof place>} change */
+function go(change) {
+  Object.assign(place, change);
+  place.slide = within(place.slide, slides.length);
+  showPlace();
+}
+
+function openAddress() {
+  const fields = new URLSearchParams(location.hash.slice(1));
+  place.slide = within(parseInt(location.hash.slice(1)), slides.length);
+  if (fields.has("answer")) currentAnswer()?.setAttribute("open", "");
+  go({ bug: within(Number(fields.get("bug")), bugs.length), hasNotes: fields.has("notes") });
+  if (listsAllSlides() && place.slide > 1) slides[place.slide - 1].scrollIntoView();
+}
+
+releaseFocusAfterClicks();
+byId("back").addEventListener("click", () => go({ slide: place.slide - 1 }));
 byId("next").addEventListener("click", () => {
-  const answer = document.querySelector(".current .answer:not([open])");
-  if (answer) answer.setAttribute("open", "");
-  else turn(1);
+  const answer = currentAnswer();
+  if (!answer || answer.open) return go({ slide: place.slide + 1 });
+  answer.open = true;
+  showPlace();
 });
-byId("notes").addEventListener("click", () => document.body.classList.toggle("with-notes"));
-addEventListener("hashchange", () => turn(0));
+byId("notes").addEventListener("click", () => go({ hasNotes: !place.hasNotes }));
+document.addEventListener("toggle", showPlace, true);
+addEventListener("hashchange", openAddress);
+addEventListener("beforeprint", () => {
+  const closed = document.querySelectorAll(".answer:not([open])");
+  closed.forEach((answer) => answer.setAttribute("open", ""));
+  addEventListener("afterprint", () => closed.forEach((answer) => answer.removeAttribute("open")), { once: true });
+});
 addEventListener("keydown", (event) => {
   const { key, target, shiftKey, altKey, ctrlKey, metaKey } = event;
   // Space changes the slide only if the browser does not need the key: to press a focused control, or to scroll a page
   // that lists all slides.
-  const isSpaceFree = byId("next").offsetParent && !(target instanceof Element && target.closest("button, summary"));
+  const isSpaceFree = !listsAllSlides() && !(target instanceof Element && target.closest("button, summary"));
   const space = isSpaceFree ? (shiftKey ? "back" : "next") : "";
   const button = { ArrowLeft: "back", PageUp: "back", ArrowRight: "next", PageDown: "next", n: "notes", " ": space }[key];
   if (!button || altKey || ctrlKey || metaKey) return;
   if (key === " ") event.preventDefault();
   byId(button).click();
 });
-turn(0);
 
 /** Shows the join command. Only the host's port reveals the join code, so on the guests' port the line keeps the
  * placeholder CODE. */
 async function showJoinLine() {
   try {
+    const headers = { "X-Host-Key": localStorage.getItem("host-key") ?? "" };
     const { host } = /** @type {{host: {addresses: string[], code: string}}} */ (
-      await post("/board", {}, { "X-Host-Key": localStorage.getItem("host-key") ?? "" }));
+      await post("/board", {}, { headers, signal: AbortSignal.timeout(8000) }));
     byId("join").textContent = `./grade join ${host.addresses[0]} ${host.code} --name NICK`;
   } catch (error) {
     if (Object(error).status === 400) return;
@@ -117,26 +156,16 @@ if (byId("join")) showJoinLine();
 
 /** @type {(element: Element) => Run} */
 const runOf = (element) => runs[/** @type {keyof runs} */ (element.getAttribute("data-run"))];
-const bugs = [...document.querySelectorAll(".bug")];
 
-/** @param {Element} chosen */
-function showBug(chosen) {
-  bugs.forEach((bug, i) => {
-    bug.classList.toggle("chosen", bug === chosen);
-    byId("bugs").children[i].setAttribute("aria-current", String(bug === chosen));
-  });
-}
-
-for (const bug of bugs) {
+for (const [i, bug] of bugs.entries()) {
   bug.lastElementChild?.before(drawRun(runOf(bug)));
   const button = html("button", {}, bug.firstElementChild?.textContent ?? "");
-  button.addEventListener("click", () => showBug(bug));
+  button.addEventListener("click", () => go({ bug: i + 1 }));
   byId("bugs").append(button);
 }
-if (bugs.length > 0) showBug(bugs[0]);
 
-for (const place of document.querySelectorAll("[data-run]:not(.bug)"))
-  place.replaceWith(drawRun(runOf(place)));
+for (const holder of document.querySelectorAll("[data-run]:not(.bug)"))
+  holder.replaceWith(drawRun(runOf(holder)));
 document.querySelectorAll(".listing").forEach(highlight);
 document.querySelectorAll("p, summary, .facts td").forEach(setNamesAsCode);
 
@@ -149,3 +178,4 @@ for (const slide of slides) {
   picture.draw(scenes[name]);
   addEventListener("resize", () => picture.draw(scenes[name]));
 }
+openAddress();

@@ -70,6 +70,7 @@ const sentences = {
   "board.card-and-game": "The API card, the slides, and a game that needs no laptop",
   "board.reset": "The clock is running. Reset it to 0:00?",
   "board.remove": "Remove {0} from the room?",
+  "board.unheard": "The room has not answered your last click. Try it again.",
   "board.silent": "The room does not answer. This page keeps trying.",
 
   "live.pause": "Pause",
@@ -82,6 +83,8 @@ const sentences = {
   "live.isolate": "Cut off the leader",
   "live.stopped": "Time has stopped.",
   "live.broken": "Time has stopped: rule {0} is broken.",
+  "live.in-node": "This happened in the code of node {0}.",
+  "live.log": "Log of {0}",
   "live.replay": "To replay this run: ",
   "live.run": "rules up to {0}, seed {1}, {2} s, event {3}",
   "live.ended": "The program has ended. Start it again: ./grade play 03 live",

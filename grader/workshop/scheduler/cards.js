@@ -7,7 +7,7 @@ import { isWon } from "./engine.js";
 import { hasFailed, schedulesOf } from "./graph.js";
 import { graphOf, isFixed, isStepper, lesson, numberOf, test } from "./levels.js";
 import { beadOf, beadOfMove, markOf, sentenceOf, withCode } from "./sentences.js";
-import { button, drawBrief, drawLesson, drawWayOn, drawWin, heading, html, labelled, movesOf, say } from "./shell.js";
+import { button, drawBrief, drawLesson, drawWayOn, drawWin, heading, html, labelled, movesOf, say, setup } from "./shell.js";
 
 /** @import {Position} from "./engine.js" */
 
@@ -23,8 +23,10 @@ function drawTestMission({ level, commands }) {
   const otherMemory = memory.replace(/\w+$/, isWeak ? "sequential" : "weak");
   const weak = button("script", `${call}:${otherMemory}:`, "", `${isWeak ? "☑" : "☐"} ${say("test.weak")}`);
   weak.setAttribute("aria-pressed", String(isWeak));
+  // The notices about a schedule are true only of the schedule that the command has opened.
+  const isOther = !["step.passes", "step.no-schedule"].includes(test.notice) && commands.join("") !== setup.script;
   return [...heading(test.calls > 1 ? say("test.call", level, call, test.calls) : say("test.above", level), test.title),
-    html("p", { class: "brief" }, say(test.notice, level)),
+    html("p", { class: "brief" }, say(isOther ? "test.other" : test.notice, level)),
     html("div", { class: "row" }, weak, ...choices, test.notice === "step.opened" ? button("script", "", "", say("test.failure")) : "")];
 }
 

@@ -37,11 +37,12 @@ export async function copy(text, pressed) {
     await navigator.clipboard.writeText(text);
   } catch { // A room is served over plain HTTP, where the clipboard API is missing. Fall back on execCommand.
     const field = /** @type {HTMLTextAreaElement} */ (html("textarea", { readonly: "" }, text));
+    const hadFocus = document.activeElement === pressed;
     pressed.after(field);
     field.select();
     if (!document.execCommand("copy")) throw new Error(say("trouble.copy"));
     field.remove();
-    pressed.focus();
+    if (hadFocus) pressed.focus();
   }
   const note = html("span", { role: "status" }, ` ✓ ${say("script.copied")}`);
   pressed.append(note);

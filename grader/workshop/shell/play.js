@@ -5,7 +5,7 @@
 // position.
 import { addressOf, fieldsOf, publicAddressOf } from "./address.js";
 import { copy } from "./buttons.js";
-import { byId } from "./dom.js";
+import { byId, keep, kept, releaseFocusAfterClicks } from "./dom.js";
 import { firstMoveOf, game, movesOf, scriptOf, setGame } from "./game.js";
 import { chooseLanguage, show, showLevels, showTrouble } from "./screen.js";
 import { loadSetup, setup, troubleOf } from "./setup.js";
@@ -27,10 +27,21 @@ export const showAgain = () => show(position, hintsShown, false);
 
 const editor = () => /** @type {HTMLTextAreaElement | null} */ (document.getElementById("script"));
 
-/** Writes the position into the URL. The history state "own" marks the entry as written by this page, so that going
+/** The level and script at which the ./grade command opens the page. */
+const opening = () => `${setup.level} ${setup.script}`;
+
+/** Writes the position into the URL. The history state `opening` marks the entry as written by this page, so that going
  * Back to a level's start does not resume the stored position.
  * @param {"pushState" | "replaceState"} how */
-const writeAddress = (how) => history[how]("own", "", addressOf(position) + (isLanguageChosen ? `&lang=${language()}` : ""));
+const writeAddress = (how) =>
+  history[how]({ opening: opening(), hintsShown }, "", addressOf(position) + (isLanguageChosen ? `&lang=${language()}` : ""));
+
+/** @param {number} count */
+function showHints(count) {
+  hintsShown = count;
+  keep({ hintsShown });
+  showAgain();
+}
 
 /** Remembers the position. It goes into the browser's storage only if the player has played, and not merely opened a
  * link. A position in the learner's own code is never stored there.
@@ -101,14 +112,8 @@ const actions = {
     writeAddress("pushState");
     scrollTo(0, 0);
   },
-  hint() {
-    ++hintsShown;
-    showAgain();
-  },
-  "hide-hints"() {
-    hintsShown = 0;
-    showAgain();
-  },
+  hint: () => showHints(hintsShown + 1),
+  "hide-hints": () => showHints(0),
   language() {
     isLanguageChosen = true;
     chooseLanguage(language() === "zh" ? "en" : "zh");
@@ -120,21 +125,23 @@ const actions = {
 /** Opens the position in the URL. If its script is invalid, the level opens at its start, and the script is put into
  * the editor. */
 async function openAddress() {
-  // When the page is served locally, its URL may be left over from an earlier ./grade command that served another test.
-  // The URL then names a level that does not exist now, so drop that part of it.
-  if (setup.native && history.state === "own" && !game.isLevel(fieldsOf(location.hash).level ?? "0"))
-    history.replaceState(null, "", location.pathname);
+  const { lang } = fieldsOf(location.hash);
+  if (lang) {
+    isLanguageChosen = true;
+    chooseLanguage(lang);
+  }
+  // The URL may be left over from an earlier ./grade command, which served another test, or found another schedule
+  // before an edit. The position of the current command replaces it.
+  if (setup.native && (kept("opening") ?? opening()) !== opening())
+    history.replaceState(null, "", location.pathname + (lang ? `#lang=${lang}` : ""));
   const fields = fieldsOf(location.hash);
   const isNamed = Boolean(fields.level || fields.script);
   const { level = "0", script = "" } = isNamed ? fields : setup;
-  if (fields.lang) {
-    isLanguageChosen = true;
-    chooseLanguage(fields.lang);
-  }
   const field = editor();
   try {
     if (!game.isLevel(level)) throw new Error(say("trouble.level"));
-    arrive(await (script || history.state === "own" ? game.open(level, script, fields.at) : resume(level)));
+    arrive(await (script || kept("opening") ? game.open(level, script, fields.at) : resume(level)));
+    if (kept("hintsShown") > hintsShown) showHints(kept("hintsShown"));
     // When the page is served locally and its URL names no position, do not write one into it. A reload then opens the
     // level and script that the ./grade command has named, which may have changed.
     if (!script && (isNamed || !setup.native)) writeAddress("replaceState");
@@ -155,6 +162,7 @@ export function attempt(work, command) {
     try {
       await work();
     } catch (error) {
+      if (position) position = { ...position, trouble: troubleOf(error, command) };  // it stays until the next move
       showTrouble(troubleOf(error, command));
       byId("loading").textContent = troubleOf(error);
       if (!position) dispatchEvent(new Event("loadingfailed"));
@@ -183,6 +191,7 @@ function onOtherTab({ key }) {
 export function startGame(chosen) {
   setGame(chosen);
   mergeWins();
+  releaseFocusAfterClicks();
   document.addEventListener("click", onClick);
   addEventListener("hashchange", () => attempt(openAddress));
   addEventListener("storage", onOtherTab);

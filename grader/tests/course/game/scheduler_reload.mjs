@@ -8,7 +8,7 @@ import { browser, has, open, page, settled, textOf } from "./player.mjs";
 
 const otherTest = "#level=2b.01&script=1:weak:ab";
 await open();
-await page.evaluate((address) => history.replaceState("own", "", address), otherTest);
+await page.evaluate((address) => history.replaceState({ opening: "2b.01 1:weak:" }, "", address), otherTest);
 await page.reload();
 await settled();
 assert(await has("#trouble[hidden]"), await textOf("#trouble"));
