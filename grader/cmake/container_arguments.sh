@@ -91,12 +91,12 @@ take_operand() {
 # Prints "path" or "text" if a value follows the option $1. A test compares these lists with the grader's help.
 kind_of_value() {
   case $1 in
-    -o | --out | --export | --keep | --merge | --open | --program | --replay | --roster | --submission | --trial | \
-    --worksheet) echo path ;;
+    -o | --out | --export | --keep | --open | --program | --replay | --roster | --submission | --trial | --worksheet)
+      echo path ;;
     -j | --address | --again | --assignment | --base | --color | --column | --course | --drop | --due | --encoding | \
-    --for | --format | --given | --held | --jobs | --lab | --lang | --listen | --minutes | --mode | --name | --only | \
-    --pairs | --port | --publish-only | --reviewed | --sample | --sanitize | --seed | --seeds | --tasks | --through | \
-    --tick | --time-limit | --timeout | --tree | --withhold | --workshop | --written-points) echo text ;;
+    --for | --format | --given | --jobs | --lab | --lang | --listen | --minutes | --mode | --name | --only | --pairs | \
+    --port | --sample | --sanitize | --seed | --seeds | --sheet | --tasks | --through | --tick | --time-limit | \
+    --timeout | --tree | --withhold | --workshop) echo text ;;
   esac
 }
 
