@@ -16,6 +16,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cstdio>
 #include <ctime>
 
 namespace grader {
@@ -39,11 +40,11 @@ std::string first_labels(std::vector<std::string> labels) {
 
 ClassState state_of(const ClassResults& results, bool needs_approval) {
   for (const ClassRow& row : results.rows) {
-    const Waiting waiting = row.grade.waiting;
-    if (waiting == Waiting::grader_failed) return ClassState::grader_failed;
-    needs_approval |=
-        row.is_in_download && (waiting == Waiting::conflict || waiting == Waiting::which_upload ||
-                               waiting == Waiting::late || waiting == Waiting::earlier_entry);
+    const WaitReason waiting = row.grade.waiting;
+    if (waiting == WaitReason::grader_failed) return ClassState::grader_failed;
+    needs_approval |= row.is_in_download &&
+                      (waiting == WaitReason::conflict || waiting == WaitReason::which_upload ||
+                       waiting == WaitReason::late || waiting == WaitReason::earlier_entry);
   }
   return needs_approval ? ClassState::needs_approval : ClassState::sound;
 }
@@ -67,8 +68,7 @@ class ClassRun {
     remember_options(options_, settings_);
     is_new_worksheet_ = settings_.worksheet != earlier.worksheet;
     unlisted_ = mark_download(options_, settings_, submissions);
-    store_download(std::move(submissions),
-                   !is_new_worksheet_ && settings_.worksheet_saved == earlier.worksheet_saved);
+    store_download(submissions, earlier);
     grading_.forget(keys_for(grading_.learners(), options_.again));
     if (settings_.is_of_older_release) convert();
     remove_older_sheet(folder_);
@@ -85,8 +85,13 @@ class ClassRun {
     log_changes(results, outputs.grades);
     write_outputs(results, absent, outputs);
     note_uploads(results);
-    const RunReport report{results, outputs,    settings_.platform,
-                           notes_,  lines_told, settings_.lines_at_worksheet};
+    const RunReport report{results,
+                           outputs,
+                           settings_.platform,
+                           notes_,
+                           lines_told,
+                           settings_.lines_at_worksheet,
+                           !options_.roster.empty() && settings_.roster != earlier.roster};
     return {class_summary(report, folder_),
             state_of(results, !unlisted_.empty() || !outputs.grades.graded_there.empty())};
   }
@@ -94,19 +99,30 @@ class ClassRun {
  private:
   [[nodiscard]] fs::path records() const { return folder_ / "records"; }
 
-  void store_download(std::vector<HandedIn> submissions, bool is_same_worksheet) {
-    std::vector<StoredUpload> fresh;
-    for (HandedIn& one : submissions) {
-      StoredUpload upload = store_.identify(plan_.course, settings_.assignment, one);
-      download_[upload.stamp] = std::move(one);
-      if (!store_.all().contains(upload.stamp)) fresh.push_back(std::move(upload));
+  void store_download(const std::vector<HandedIn>& submissions, const ClassSettings& earlier) {
+    constexpr std::size_t quick_uploads_max = 100;
+    if (submissions.size() > store_.all().size() + quick_uploads_max) {
+      fmt::print("{}\n", say("class.storing"));
+      std::fflush(stdout);
     }
-    // An earlier worksheet can't tell whether a new upload is late.
-    if (!fresh.empty() && !settings_.worksheet.empty() && is_same_worksheet &&
-        !settings_.is_of_older_release)
-      throw UsageError(say("class.worksheet-earlier", fresh.front().learner.label()));
-    for (const StoredUpload& upload : fresh)
-      store_.add(upload, plan_.course, download_.at(upload.stamp));
+    std::vector<std::pair<StoredUpload, HandedIn>> fresh;
+    const auto identify = [&](HandedIn one) {
+      const StoredUpload upload = store_.identify(plan_.course, settings_.assignment, one);
+      one.doubt = store_.contradicts(upload, one.modified) ? "mismatch" : one.doubt;
+      if (!store_.all().contains(upload.stamp)) fresh.emplace_back(upload, one);
+      return std::pair(upload.stamp, one);
+    };
+    for (const HandedIn& one : submissions) {
+      download_.insert(identify(one));
+      if (const std::optional<HandedIn> on_time = attempt_on_time(settings_, one))
+        identify(*on_time);
+    }
+    // An earlier worksheet can't tell whether a new upload is late. Downloading it again gives its
+    // file a later time, so this is no dead end.
+    if (!fresh.empty() && !settings_.worksheet.empty() && !is_new_worksheet_ &&
+        settings_.worksheet_saved == earlier.worksheet_saved)
+      throw UsageError(say("class.worksheet-earlier"));
+    store_.add(plan_.course, fresh);
   }
 
   void convert() {
@@ -125,7 +141,8 @@ class ClassRun {
   ClassResults graded(SheetFiles& files) {
     const std::vector<std::string> dropped = listed_words(options_.drop);
     for (files = read_sheets(folder_, options_.encoding);;) {
-      ClassResults results = grading_.results(files.sheets, {dropped.begin(), dropped.end()});
+      ClassResults results =
+          grading_.results(files.sheets, {dropped.begin(), dropped.end()}, settings_.due);
       SheetFiles now = read_sheets(folder_, options_.encoding);
       if (now.sheets == files.sheets) return results;
       files = std::move(now);
@@ -196,7 +213,8 @@ class ClassRun {
 
   void write_outputs(const ClassResults& results, const std::vector<std::string>& absent,
                      ClassOutputs& outputs) {
-    outputs.lists = {steps_to_take(results, outputs.grades), things_to_know(results, absent)};
+    outputs.lists = {steps_to_take(results, outputs.grades),
+                     things_to_know(results, outputs.grades, absent)};
     if (!unlisted_.empty()) {
       StepList& list = outputs.lists.to_take.emplace_back();
       list.heading = say("class.do-unlisted", unlisted_.size());

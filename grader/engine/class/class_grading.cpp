@@ -68,14 +68,15 @@ ClassJudge& ClassGrading::judge_download(const std::set<std::string>& dropped) {
   return *judge_;
 }
 
-Term ClassGrading::unassessed_term() const {
+// An upload that was stored under a later deadline is late all the same.
+Term ClassGrading::unassessed_term(const std::string& due) const {
   Term term{judge_->scale(), learners(), {}};
   for (const auto& [stamp, stored] : store_.all()) {
     TermUpload& upload = term.uploads[stored.learner.key].emplace_back();
     upload.stamp = stamp;
     upload.order = stored.identity.order;
     upload.is_stand_in = stored.is_stand_in;
-    upload.is_late = stored.identity.is_late;
+    upload.is_late = stored.identity.is_late || (!due.empty() && stored.time > due);
     upload.is_in_download = download_.contains(stamp);
   }
   return term;
@@ -95,7 +96,8 @@ void ClassGrading::assess(ClassResults& results, TermUpload& upload) {
 }
 
 // The sheets are read before anything is judged, so that a mistake in them shows at once.
-ClassResults ClassGrading::results(const Sheets& sheets, const std::set<std::string>& dropped) {
+ClassResults ClassGrading::results(const Sheets& sheets, const std::set<std::string>& dropped,
+                                   const std::string& due) {
   ClassResults results;
   results.rulings = test_rulings(sheets, lab_);
   Typed<std::string> all_dropped = results.rulings.dropped;
@@ -103,7 +105,7 @@ ClassResults ClassGrading::results(const Sheets& sheets, const std::set<std::str
   std::set<std::string> tests;
   for (const auto& [test, rows] : all_dropped) tests.insert(test);
   judge_without(tests);
-  results.term = unassessed_term();
+  results.term = unassessed_term(due);
   results.entries = read_entries(results.term, sheets);
   std::set<std::string> stamps;
   for (const auto& [key, uploads] : results.term.uploads)

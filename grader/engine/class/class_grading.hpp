@@ -8,7 +8,7 @@
 //   grading.learners()                    all who have a stored upload
 //   grading.judge_download(dropped)       assesses the uploads of the download
 //   grading.forget(keys)                  their uploads are judged anew
-//   grading.results(sheets, dropped)      judges what can count, and applies the rule. `dropped`
+//   grading.results(sheets, dropped, due) judges what can count, and applies the rule. `dropped`
 //                                         are tests that no sheet drops yet
 //
 // Invariant: the results do not depend on the log or on any output. They point into this object.
@@ -31,12 +31,13 @@ class ClassGrading {
   [[nodiscard]] Learners learners() const;
   ClassJudge& judge_download(const std::set<std::string>& dropped);
   void forget(const std::set<std::string>& keys);
-  ClassResults results(const Sheets& sheets, const std::set<std::string>& dropped);
+  ClassResults results(const Sheets& sheets, const std::set<std::string>& dropped,
+                       const std::string& due);
 
  private:
   ClassJudge& judge_without(const std::set<std::string>& dropped);
   void judge(const std::set<std::string>& stamps);
-  [[nodiscard]] Term unassessed_term() const;
+  [[nodiscard]] Term unassessed_term(const std::string& due) const;
   void assess(ClassResults& results, TermUpload& upload);
 
   const ClassPlan& plan_;

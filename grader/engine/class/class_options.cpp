@@ -101,4 +101,14 @@ std::vector<std::string> mark_download(const TermOptions& options, const ClassSe
   return unlisted;
 }
 
+std::optional<HandedIn> attempt_on_time(const ClassSettings& settings, const HandedIn& submission) {
+  if (!submission.is_late) return std::nullopt;
+  for (HandedIn attempt : submission.earlier) {
+    if (attempt.is_late || (!settings.due.empty() && attempt.time > settings.due)) continue;
+    attempt.name = submission.name;  // which is in UTF-8
+    return attempt;
+  }
+  return std::nullopt;
+}
+
 }  // namespace grader

@@ -9,8 +9,10 @@
 //   mark_download(options, settings, submissions)
 //       marks late work and drafts. Returns the labels of the learners whose submissions it has
 //       taken out, because Moodle's worksheet does not say whether they are late
+//   attempt_on_time(settings, submission)     of a late submission, the last one that was on time
 //
-// All throw a UsageError if the options do not fit each other or the download.
+// All but attempt_on_time() throw a UsageError if the options do not fit each other or the
+// download.
 // Thread rule: files are only read.
 #pragma once
 
@@ -42,5 +44,6 @@ void remember_options(const TermOptions& options, ClassSettings& settings);
 ImportPlan import_plan(const TermOptions& options, const ClassSettings& settings);
 std::vector<std::string> mark_download(const TermOptions& options, const ClassSettings& settings,
                                        std::vector<HandedIn>& submissions);
+std::optional<HandedIn> attempt_on_time(const ClassSettings& settings, const HandedIn& submission);
 
 }  // namespace grader

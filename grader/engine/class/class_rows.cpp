@@ -36,23 +36,23 @@ std::string ClassRow::written_points() const {
 
 std::string ClassRow::reason() const {
   switch (grade.waiting) {
-    case Waiting::no:
+    case WaitReason::no:
       return "";
-    case Waiting::conflict:
+    case WaitReason::conflict:
       return "conflict";
-    case Waiting::all_ignored:
+    case WaitReason::all_ignored:
       return "ignored";
-    case Waiting::which_upload:
+    case WaitReason::which_upload:
       return "which-upload";
-    case Waiting::late:
+    case WaitReason::late:
       return "late";
-    case Waiting::review:
+    case WaitReason::review:
       return upload.review;
-    case Waiting::earlier_entry:
+    case WaitReason::earlier_entry:
       return "new-upload";
-    case Waiting::grader_failed:
+    case WaitReason::grader_failed:
       return "grader-error";
-    case Waiting::written_points:
+    case WaitReason::written_points:
       break;
   }
   return "written";

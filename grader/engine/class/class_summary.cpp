@@ -66,8 +66,16 @@ std::vector<ListedStep> skipped_by_moodle(const RunReport& report) {
 std::string upload_part(const RunReport& report, const std::filesystem::path& folder) {
   const std::string& platform = report.platform;
   const GradeImport& grades = report.outputs.grades;
-  if (grades.grades == 0) return "";
-  std::string text = counted_list("class.worksheet-stale", skipped_by_moodle(report));
+  std::string text;
+  for (const std::string& note : grades.notes) text += note + "\n";
+  if (grades.grades == 0) return text;
+  const std::vector<LogLine>& lines = report.results.log.lines();
+  const auto told = lines.begin() + static_cast<std::ptrdiff_t>(report.lines_told);
+  const bool has_exported =
+      std::ranges::count(lines.begin(), told, Logged::exported, &LogLine::kind) > 0;
+  if (has_exported && platform != "moodle" && !report.has_fresh_roster)
+    text += say("class.gradebook-unseen") + "\n";
+  text += counted_list("class.worksheet-stale", skipped_by_moodle(report));
   text += say("class.import-" + platform, (folder / (platform + ".csv")).string(), grades.grades);
   if (!report.outputs.files.contains("feedback.zip")) return text + "\n";
   std::vector<ListedStep> by_hand;
@@ -85,7 +93,6 @@ std::string class_summary(const RunReport& report, const std::filesystem::path& 
   const ClassLists& lists = report.outputs.lists;
   std::string text;
   for (const std::string& note : report.notes) text += note + "\n";
-  for (const std::string& note : report.outputs.grades.notes) text += note + "\n";
   text += changes_part(report, folder);
   for (const StepList& list : lists.to_know) text += list_text(list);
   text += say("class.written", std::ssize(rows) - std::ranges::count_if(rows, &ClassRow::waits),

@@ -19,6 +19,7 @@ struct RunReport {
   std::vector<std::string> notes;  // about this run
   std::size_t lines_told = 0;      // as in ClassSettings, as is the next
   std::size_t lines_at_worksheet = 0;
+  bool has_fresh_roster = false;  // not the one of an earlier run
 };
 
 std::string class_summary(const RunReport& report, const std::filesystem::path& folder);

@@ -38,16 +38,20 @@ std::vector<std::size_t> gradebook_columns(const ImportPlan& plan) {
   const CsvRow names = plan.column.empty() ? CsvRow{import_heading(plan), plan.lab, plan.title}
                                            : CsvRow{plan.column};
   std::vector<std::size_t> found;
+  std::vector<std::size_t> similar;  // such as "Lab 1: Boxes" for the assignment "boxes"
   for (std::size_t column = 0; column < head.size(); ++column) {
     const std::size_t end = head[column].rfind(plan.platform == "canvas" ? " (" : " [");
     if (end == 0 || end == std::string::npos) continue;
     if (column_in(names, head[column].substr(0, end)) < names.size()) found.push_back(column);
+    if (plan.column.empty() && has(in_lower_case(head[column].substr(0, end)), plan.lab))
+      similar.push_back(column);
   }
-  return found;
+  return found.empty() ? similar : found;
 }
 
 // The grades that the platform shows, by the learner's id in lower case.
-std::map<std::string, std::string> gradebook_cells(const ImportPlan& plan, GradeImport& result) {
+std::map<std::string, std::string> gradebook_cells(const ImportPlan& plan, Hundredths max,
+                                                   GradeImport& result) {
   if (plan.roster.empty()) return {};
   const std::size_t ids =
       column_in(plan.roster.front(), plan.platform == "canvas" ? "ID" : "Username");
@@ -56,9 +60,24 @@ std::map<std::string, std::string> gradebook_cells(const ImportPlan& plan, Grade
     result.notes.push_back(say("class.gradebook-no-column", import_heading(plan)));
     return {};
   }
+  if (plan.column.empty())
+    result.notes.push_back(
+        say("class.gradebook-column", one_line(plan.roster.front()[columns[0]])));
+  for (const CsvRow& row : plan.roster) {
+    const std::optional<Hundredths> there = hundredths_in(row[columns[0]]);
+    if (without_margins(row.front()) == "Points Possible" && there && there != max)
+      result.notes.push_back(say("class.gradebook-max", there->text(), max.text()));
+  }
   std::map<std::string, std::string> cells;
   for (const CsvRow& row : plan.roster) cells[in_lower_case(id_in(row[ids]))] = row[columns[0]];
   return cells;
+}
+
+// A spreadsheet drops the leading zeros of an id.
+std::string cell_of_id(const std::map<std::string, std::string>& cells, std::string id) {
+  id = in_lower_case(id);
+  if (!cells.contains(id)) id.erase(0, id.find_first_not_of('0'));
+  return cells.contains(id) ? cells.at(id) : "";
 }
 
 }  // namespace
@@ -71,10 +90,18 @@ std::string import_heading(const ImportPlan& plan) {
 bool may_replace_grade(const ClassResults& results, const ClassRow& row, const std::string& label,
                        const std::string& shown, GradeImport& result) {
   const std::set<Hundredths> logged = results.log.grades_of(row.key);
-  if (export_of(row.grade, row.is_in_download, shown, logged) == Export::yes) return true;
-  result.graded_there.emplace_back(
-      &row, say("class.out-graded", label, one_line(shown), row.points(),
-                row_to_fill(results.entries, row.grade.upload, "score").text()));
+  if (export_of(row.grade, row.is_in_download, shown, logged) == Export::yes) {
+    if (!is_blank_grade(shown) && hundredths_in(shown) != row.grade.points)
+      result.replaced.emplace_back(&row,
+                                   say("class.replaced", label, one_line(shown), row.points()));
+    return true;
+  }
+  if (!hundredths_in(shown))  // such as Canvas' "EX", which no score can match
+    result.notes.push_back(say("class.out-excused", label, one_line(shown), row.points()));
+  else
+    result.graded_there.emplace_back(
+        &row, say("class.out-graded", label, one_line(shown), row.points(),
+                  row_to_fill(results.entries, row.grade.upload, "score").text()));
   return false;
 }
 
@@ -82,13 +109,13 @@ GradeImport grade_import(const ImportPlan& plan, const ClassResults& results) {
   GradeImport result;
   const bool is_moodle = plan.platform == "moodle";
   std::map<std::string, std::string> shown;
-  if (!is_moodle) shown = gradebook_cells(plan, result);
+  if (!is_moodle) shown = gradebook_cells(plan, results.term.scale.max(), result);
   GradedRows graded;
   for (const ClassRow& row : results.rows) {
     if (export_of(row.grade, row.is_in_download, "", {}) != Export::yes) continue;
     if (row.platform != plan.platform || (!row.is_importable && !is_moodle))
       result.left_out.emplace_back(&row, say("class.out-no-id", row.label(), row.points()));
-    else if (may_replace_grade(results, row, row.label(), shown[in_lower_case(row.id)], result))
+    else if (may_replace_grade(results, row, row.label(), cell_of_id(shown, row.id), result))
       graded.push_back(&row);
   }
   if (is_moodle) {

@@ -80,7 +80,7 @@ class GradeRule {
         note_conflict(scale.parts[part].file, points, grade);
     }
     grade.waiting = waiting(upload, grade);
-    if (grade.waiting == Waiting::no) grade.points = total(scale, upload, grade);
+    if (grade.waiting == WaitReason::no) grade.points = total(scale, upload, grade);
     return grade;
   }
 
@@ -128,25 +128,25 @@ class GradeRule {
     return shared;
   }
 
-  [[nodiscard]] Waiting approval_needed(const TermUpload& upload) const {
-    if (typed(upload).is_approved()) return Waiting::no;
+  [[nodiscard]] WaitReason approval_needed(const TermUpload& upload) const {
+    if (typed(upload).is_approved()) return WaitReason::no;
     for (const TermUpload* one : live_)
       if (one != &upload && (!typed(*one).score.empty() || !typed(*one).adjust.empty()))
-        return Waiting::earlier_entry;
-    if (upload.is_late) return Waiting::late;
-    if (!upload.review.empty()) return Waiting::review;
-    return Waiting::no;
+        return WaitReason::earlier_entry;
+    if (upload.is_late) return WaitReason::late;
+    if (!upload.review.empty()) return WaitReason::review;
+    return WaitReason::no;
   }
 
-  [[nodiscard]] Waiting waiting(const TermUpload& upload, const Grade& grade) const {
-    if (!grade.conflict.empty()) return Waiting::conflict;
-    if (live_.empty()) return Waiting::all_ignored;
-    if (counted() == nullptr) return Waiting::which_upload;
-    if (grade.score) return Waiting::no;
-    if (!upload.tested) return Waiting::grader_failed;
-    if (const Waiting reason = approval_needed(upload); reason != Waiting::no) return reason;
+  [[nodiscard]] WaitReason waiting(const TermUpload& upload, const Grade& grade) const {
+    if (!grade.conflict.empty()) return WaitReason::conflict;
+    if (live_.empty()) return WaitReason::all_ignored;
+    if (counted() == nullptr) return WaitReason::which_upload;
+    if (grade.score) return WaitReason::no;
+    if (!upload.tested) return WaitReason::grader_failed;
+    if (const WaitReason reason = approval_needed(upload); reason != WaitReason::no) return reason;
     const bool has_all_points = std::ranges::count(grade.parts, std::optional<Hundredths>()) == 0;
-    return has_all_points ? Waiting::no : Waiting::written_points;
+    return has_all_points ? WaitReason::no : WaitReason::written_points;
   }
 
   static Hundredths total(const Scale& scale, const TermUpload& upload, const Grade& grade) {
@@ -167,7 +167,7 @@ class GradeRule {
 
 Grade grade_of(const Scale& scale, TermUploads uploads, const EntriesByUpload& entries) {
   Grade grade = GradeRule(std::move(uploads), entries).grade(scale);
-  assert(grade.points.has_value() == (grade.waiting == Waiting::no));
+  assert(grade.points.has_value() == (grade.waiting == WaitReason::no));
   assert(!grade.points || !entries_of(entries, grade.upload).is_ignored());
   return grade;
 }

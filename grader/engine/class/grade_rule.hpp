@@ -17,7 +17,7 @@
 
 namespace grader {
 
-enum class Waiting {
+enum class WaitReason {
   no,
   conflict,        // one cell has two different values
   all_ignored,     // every upload has `ignore`
@@ -31,7 +31,7 @@ enum class Waiting {
 
 struct Grade {
   std::optional<Hundredths> points;  // present iff the learner does not wait
-  Waiting waiting = Waiting::no;
+  WaitReason waiting = WaitReason::no;
   // The stamp of the upload that counts. If none does, it is the one that the outputs show.
   std::string upload;
   std::vector<std::string> others;  // the other uploads that are not ignored, oldest first

@@ -12,6 +12,7 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/submission/file_name.hpp>
 #include <grader/engine/submission/unpack.hpp>
+#include <grader/engine/submission/written_file.hpp>
 #include <grader/report/printable.hpp>
 
 #include <algorithm>
@@ -48,10 +49,15 @@ std::vector<fs::path> entries_handed_in(const fs::path& folder, const fs::path& 
 }
 
 // Canvas adds a number to a file name that a student has used before: "box-1.hpp", "lab1.tar-2.gz".
-std::string without_canvas_number(const std::string& file) {
+// But students number their own files too: "part-1.md" and "part-2.md", or the pages of a scan.
+bool is_reupload(const std::string& later, const std::string& earlier) {
   static const Pattern numbered(R"((.*)-\d+(\.[^.]*))");
-  const auto found = numbered.match(file);
-  return found ? (*found)[1] + (*found)[2] : file;
+  const auto without_number = [](const std::string& file) {
+    const auto found = numbered.match(file);
+    return found ? (*found)[1] + (*found)[2] : file;
+  };
+  if (later == earlier || is_picture(later)) return later == earlier;
+  return without_number(later) == (is_document(later) ? earlier : without_number(earlier));
 }
 
 // A folder may hold two downloads, one unpacked over the other. Of the same file in both, the one
@@ -63,8 +69,7 @@ auto age_of_entry(const ExportEntry& entry) {
 bool supersedes(const ExportEntry& later, const ExportEntry& entry) {
   if (!later.is_work || age_of_entry(later) <= age_of_entry(entry)) return false;
   if (later.attempt != entry.attempt || later.is_late != entry.is_late) return true;
-  return entry.platform == "canvas" &&
-         without_canvas_number(later.file) == without_canvas_number(entry.file);
+  return entry.platform == "canvas" && is_reupload(later.file, entry.file);
 }
 
 // Returns the ending that the feedback file's name needs, so that the platform delivers the file to
@@ -91,6 +96,21 @@ std::string time_of_attempt(std::string attempt) {
   return attempt;
 }
 
+// Two downloads may hold the same file of Canvas, under another student's name or without the mark
+// "late". The copy that does not count must not supersede other files either.
+std::vector<ExportEntry> without_repeated_files(const std::vector<ExportEntry>& entries) {
+  std::vector<ExportEntry> kept;
+  for (const ExportEntry& entry : entries) {
+    const auto is_later_copy = [&](const ExportEntry& other) {
+      return other.upload == entry.upload && age_of_entry(other) > age_of_entry(entry);
+    };
+    if (entry.platform != "canvas" || !entry.is_work ||
+        std::ranges::none_of(entries, is_later_copy))
+      kept.push_back(entry);
+  }
+  return kept;
+}
+
 HandedIn joined_entries(const std::vector<ExportEntry>& entries) {
   const ExportEntry& last = *std::ranges::max_element(entries, {}, age_of_entry);
   HandedIn one;
@@ -108,11 +128,7 @@ HandedIn joined_entries(const std::vector<ExportEntry>& entries) {
     if (!entry.is_work) continue;
     if (std::any_of(entries.begin(), entries.end(),
                     [&](const ExportEntry& other) { return supersedes(other, entry); })) {
-      const auto is_same_file = [&](const ExportEntry& other) {
-        return entry.platform == "canvas" && &other != &entry && other.upload == entry.upload;
-      };
-      if (std::ranges::none_of(entries, is_same_file))
-        one.superseded.push_back(entry.path.filename().string());
+      one.superseded.push_back(entry.path.filename().string());
       continue;
     }
     one.uploads.push_back({entry.file, entry.path});
@@ -121,6 +137,20 @@ HandedIn joined_entries(const std::vector<ExportEntry>& entries) {
     one.order = std::max(one.order, entry.platform == "canvas" ? entry.upload : one.time);
     if (one.reply_to.empty() || FileName(entry.file).is_cxx() || entry.file.ends_with(".zip"))
       one.reply_to = reply_for(entry);
+  }
+  return one;
+}
+
+// The last attempt, with those before it.
+HandedIn attempts_of(std::vector<ExportEntry> entries) {
+  HandedIn one = joined_entries(entries);
+  for (HandedIn attempt = one; !attempt.superseded.empty();) {
+    std::erase_if(entries, [&](const ExportEntry& entry) {
+      return std::ranges::count(attempt.uploads, entry.path, &Upload::path) > 0 ||
+             (entry.is_late && !entry.is_work);
+    });
+    attempt = joined_entries(entries);
+    one.earlier.push_back(attempt);
   }
   return one;
 }
@@ -159,7 +189,8 @@ std::vector<HandedIn> handed_in(const fs::path& folder, const fs::path& out, Ent
     else
       students[{entry.platform, entry.id.empty() ? entry.student : entry.id}].push_back(entry);
   }
-  for (const auto& [who, entries] : students) found.push_back(joined_entries(entries));
+  for (const auto& [who, entries] : students)
+    found.push_back(attempts_of(without_repeated_files(entries)));
   if (found.empty()) throw UsageError(say("class.empty", folder.string()));
   std::sort(found.begin(), found.end(), [](const HandedIn& a, const HandedIn& b) {
     return std::tie(a.name, a.id) < std::tie(b.name, b.id);

@@ -38,12 +38,14 @@ struct HandedIn {
   std::vector<std::string> superseded;  // entries that a later upload has replaced
   std::string time;                     // "2026-10-01 09:15:00", if the export has the time
   std::string order;                    // as in UploadIdentity: that time, or Canvas' file id
+  std::string modified;                 // the time in Moodle's worksheet, in any form
   bool is_draft = false;
   std::string doubt;  // why the teacher should review it, whatever its files contain
   // The ending that the feedback file's name needs, so that the platform delivers it.
   std::string reply_to;
   std::vector<Upload> typed;  // texts from the platform's editor: they count as written answers
   bool is_typed_late = false;
+  std::vector<HandedIn> earlier;  // the attempts in `superseded`, the latest first
 
   [[nodiscard]] std::string key() const;  // an id that stays the same in later exports
 };

@@ -97,7 +97,7 @@ std::optional<Sheet> graders_sheet(const std::string& grader, const Term& term,
   // A second grader gets the upload that the outputs show, and no row to confuse it with.
   const auto wants_row = [&](const Learner& learner, const TermUpload& upload) {
     const Grade grade = grade_of(term.scale, term.uploads.at(learner.key), entries.uploads);
-    return grade.upload == upload.stamp && grade.waiting != Waiting::all_ignored &&
+    return grade.upload == upload.stamp && grade.waiting != WaitReason::all_ignored &&
            !has_all_cells(term, entries, upload.stamp, is_own);
   };
   return sheet_of_uploads(sheet_name(grader, number), term, wants_row);

@@ -27,10 +27,15 @@ std::string earlier_grade(const ClassResults& results, const ClassRow& row) {
 }
 
 // "decisions-2.csv, row 2 (in this download, late, tests 30)"
-std::string upload_words(const ClassResults& results, const TermUpload& upload, bool has_others) {
+std::string upload_words(const ClassResults& results, const ClassRow& row, const TermUpload& upload,
+                         bool has_others) {
   std::vector<std::string> facts;
   if (has_others)
     facts.push_back(say(upload.is_in_download ? "class.is-present" : "class.is-not-present"));
+  const std::string& last =
+      std::ranges::max_element(results.term.uploads.at(row.key), {}, &TermUpload::order)->order;
+  if (has_others && !upload.order.empty() && upload.order < last)
+    facts.push_back(say("class.is-older"));
   if (upload.is_late) facts.push_back(say("class.review-late"));
   if (!upload.review.empty()) facts.push_back(say("class.review-" + upload.review));
   if (upload.tested && results.term.scale.tests > Hundredths())
@@ -57,16 +62,16 @@ std::string missing_points(const ClassResults& results, const ClassRow& row) {
 
 std::string what_waits(const ClassResults& results, const ClassRow& row) {
   const Grade& grade = row.grade;
-  if (grade.waiting == Waiting::written_points) return missing_points(results, row);
+  if (grade.waiting == WaitReason::written_points) return missing_points(results, row);
   std::vector<std::string> parts;
   for (const auto& [value, rows] : grade.conflict)
     parts.push_back(say("class.value-in", grade.conflict_column, value, rows_text(rows)));
   if (parts.empty()) {
     const bool names_others =
-        grade.waiting == Waiting::which_upload || grade.waiting == Waiting::earlier_entry;
-    parts.push_back(upload_words(results, row.upload, names_others));
+        grade.waiting == WaitReason::which_upload || grade.waiting == WaitReason::earlier_entry;
+    parts.push_back(upload_words(results, row, row.upload, names_others));
     for (const std::string& stamp : names_others ? grade.others : std::vector<std::string>())
-      parts.push_back(upload_words(results, results.upload(row, stamp), true));
+      parts.push_back(upload_words(results, row, results.upload(row, stamp), true));
   }
   return fmt::format("{}", fmt::join(parts, "; "));
 }
@@ -88,10 +93,11 @@ std::vector<ListedStep> left_out_steps(
 // Returns the id of the sentence that says why the cell does not count, or null if it counts.
 const char* why_uncounted(const ClassResults& results, const ClassRow& row,
                           const FilledCell& cell) {
-  const Waiting waiting = row.grade.waiting;
-  if (cell.column == "decision" || waiting == Waiting::conflict || waiting == Waiting::which_upload)
+  const WaitReason waiting = row.grade.waiting;
+  if (cell.column == "decision" || waiting == WaitReason::conflict ||
+      waiting == WaitReason::which_upload)
     return nullptr;
-  if (waiting == Waiting::all_ignored) return "class.uncounted-upload";
+  if (waiting == WaitReason::all_ignored) return "class.uncounted-upload";
   const std::vector<ScalePart>& parts = results.term.scale.parts;
   const auto part = static_cast<std::size_t>(
       std::ranges::find(parts, cell.column, &ScalePart::file) - parts.begin());
@@ -121,19 +127,37 @@ std::vector<ListedStep> uncounted_entries(const ClassResults& results) {
   return steps;
 }
 
+std::vector<ListedStep> doubtful_adjustments(const ClassResults& results) {
+  std::vector<ListedStep> steps;
+  for (const ClassRow& row : results.rows) {
+    const Grade& grade = row.grade;
+    if (row.waits() || !grade.adjust || grade.adjust->amount == Hundredths()) continue;
+    const Adjustment& adjust = *grade.adjust;
+    const std::string place = rows_text(results.entries.uploads.at(grade.upload).adjust.at(adjust));
+    if (grade.score)
+      steps.push_back({say("class.check-both", row.label(), grade.score->text(), adjust.text(),
+                           place, row.points())});
+    else if (!adjust.is_percentage && std::abs(adjust.amount.count) < Hundredths::of(1).count)
+      steps.push_back({say("class.check-small", row.label(), adjust.text(), place)});
+    else if (adjust.amount > Hundredths())
+      steps.push_back({say("class.check-bonus", row.label(), adjust.text(), place)});
+  }
+  return steps;
+}
+
 }  // namespace
 
 StepLists steps_to_take(const ClassResults& results, const GradeImport& grades) {
   StepLists lists;
-  for (const auto& [waiting, heading] : std::initializer_list<std::pair<Waiting, const char*>>{
-           {Waiting::grader_failed, "class.do-fault"},
-           {Waiting::conflict, "class.do-conflict"},
-           {Waiting::which_upload, "class.do-choose"},
-           {Waiting::earlier_entry, "class.do-new-upload"},
-           {Waiting::late, "class.do-late"},
-           {Waiting::review, "class.do-review"},
-           {Waiting::written_points, "class.do-points"}}) {
-    const bool is_reading = waiting == Waiting::written_points;
+  for (const auto& [waiting, heading] : std::initializer_list<std::pair<WaitReason, const char*>>{
+           {WaitReason::grader_failed, "class.do-fault"},
+           {WaitReason::conflict, "class.do-conflict"},
+           {WaitReason::which_upload, "class.do-choose"},
+           {WaitReason::earlier_entry, "class.do-new-upload"},
+           {WaitReason::late, "class.do-late"},
+           {WaitReason::review, "class.do-review"},
+           {WaitReason::written_points, "class.do-points"}}) {
+    const bool is_reading = waiting == WaitReason::written_points;
     std::vector<ListedStep> steps;
     std::set<std::string> corrected;
     for (const ClassRow& row : results.rows) {
@@ -156,7 +180,8 @@ StepLists steps_to_take(const ClassResults& results, const GradeImport& grades) 
   return lists;
 }
 
-StepLists things_to_know(const ClassResults& results, const std::vector<std::string>& absent) {
+StepLists things_to_know(const ClassResults& results, const GradeImport& grades,
+                         const std::vector<std::string>& absent) {
   std::vector<ListedStep> missing;
   std::vector<ListedStep> ignored;
   for (const ClassRow& row : results.rows) {
@@ -171,7 +196,7 @@ StepLists things_to_know(const ClassResults& results, const std::vector<std::str
       if (!upload.is_in_download || !entries_of(results.entries.uploads, upload.stamp).is_ignored())
         continue;
       const std::string place = row_to_fill(results.entries, upload.stamp, "decision").text();
-      const bool is_all = row.grade.waiting == Waiting::all_ignored;
+      const bool is_all = row.grade.waiting == WaitReason::all_ignored;
       ignored.push_back(
           {say(is_all ? "class.ignored-all" : "class.ignored-one", row.label(), place) +
                (is_all ? earlier_grade(results, row) : ""),
@@ -191,6 +216,8 @@ StepLists things_to_know(const ClassResults& results, const std::vector<std::str
   add_list(lists, "class.know-missing", std::move(missing));
   add_list(lists, "class.know-ignored", std::move(ignored));
   add_list(lists, "class.know-uncounted", uncounted_entries(results));
+  add_list(lists, "class.know-check", doubtful_adjustments(results));
+  add_list(lists, "class.know-replaced", left_out_steps(results, grades.replaced, false));
   return lists;
 }
 

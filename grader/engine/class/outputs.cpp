@@ -48,11 +48,11 @@ AnswerCard card_of(const ClassResults& results, const ClassRow& row, const TermU
     if (typed.points.contains(part)) points = typed.points.at(part).begin()->first;
     card.points.push_back(text_or_blank(is_shown ? row.grade.parts[part] : points));
   }
-  if (row.grade.waiting == Waiting::which_upload)
+  if (row.grade.waiting == WaitReason::which_upload)
     card.banner = say(upload.is_in_download ? "class.card-present" : "class.card-not-present");
   else if (!row.is_in_download)
     card.banner = say("class.page-missing");
-  else if (row.waits() && row.grade.waiting != Waiting::written_points)
+  else if (row.waits() && row.grade.waiting != WaitReason::written_points)
     card.banner = say("class.card-waits", row.reason_words());
   return card;
 }
@@ -62,7 +62,7 @@ std::vector<AnswerCard> answer_cards(const ClassResults& results) {
   std::vector<AnswerCard> cards;
   for (const ClassRow& row : results.rows) {
     cards.push_back(card_of(results, row, row.upload));
-    if (row.grade.waiting != Waiting::which_upload) continue;
+    if (row.grade.waiting != WaitReason::which_upload) continue;
     for (const std::string& stamp : row.grade.others)
       cards.push_back(card_of(results, row, results.upload(row, stamp)));
   }

@@ -76,8 +76,10 @@ class RosterMatcher {
       : roster_(roster), rows_(rows), names_(column_of_names(roster)) {
     for (const auto& [key, row] : rows) {
       by_name_[letters_of_name(row.name)].insert(key);
-      if (row.id.empty())
+      if (row.id.empty()) {
         by_name_[letters_of_name(row.name.substr(0, row.name.rfind('.')))].insert(key);
+        without_id_.emplace(key, row.name);
+      }
       const std::size_t zeros = std::min(row.id.find_first_not_of('0'), row.id.size());
       for (const std::string& id : {row.id, row.id.substr(zeros), "Participant " + row.id})
         by_id_[in_lower_case(id)].insert(key);
@@ -133,8 +135,8 @@ class RosterMatcher {
       if (name != by_name_.end()) return name->second;
     }
     std::set<std::string> keys;
-    for (const auto& [key, row] : rows_)
-      if (row.id.empty() && has_whole_word(row.name, who)) keys.insert(key);
+    for (const auto& [key, name] : without_id_)
+      if (has_whole_word(name, who)) keys.insert(key);
     return keys;
   }
 
@@ -143,6 +145,7 @@ class RosterMatcher {
   const std::size_t names_;  // the column of names; one past the last column if there is none
   std::map<std::string, std::set<std::string>> by_id_;  // maps an id to the keys of its rows
   std::map<std::u32string, std::set<std::string>> by_name_;
+  std::map<std::string, std::string> without_id_;  // names, by key
 };
 
 }  // namespace

@@ -19,7 +19,10 @@ namespace {
 
 constexpr const char* nameless_upload = "%";  // a folder that the platform has made
 
+// Such a file appears when the teacher looks into a folder, or opens a learner's file.
 bool is_of_desktop(const std::string& name) {
+  if (name.starts_with("~$") || name.starts_with(".~lock.") || name.ends_with('~')) return true;
+  if (name.starts_with('.') && has(name, ".sw")) return true;  // Vim's
   return name == ".DS_Store" || name == "Thumbs.db" || name == "desktop.ini" ||
          name.starts_with("._");
 }
@@ -141,7 +144,6 @@ void UploadFiles::copy_to(const fs::path& folder) const {
     }
     fs::copy_file(file.source, copy);
     fs::permissions(copy, fs::perms::owner_read | fs::perms::owner_write);
-    sync_to_disk(copy);
   }
 }
 
@@ -151,7 +153,7 @@ void restore_files(const fs::path& folder, HandedIn& handed_in) {
     std::error_code absent;
     for (const fs::directory_entry& numbered : fs::directory_iterator(folder / kind, absent))
       for (const fs::directory_entry& copy : fs::directory_iterator(numbered.path(), absent))
-        if (!is_of_desktop(copy.path().filename().string())) copies.insert(copy.path());
+        if (copy.path().filename() != ".DS_Store") copies.insert(copy.path());
     std::vector<Upload> uploads;
     for (const fs::path& copy : copies)
       uploads.push_back({copy.filename() == nameless_upload ? "" : copy.filename().string(), copy});

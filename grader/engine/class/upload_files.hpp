@@ -11,9 +11,9 @@
 //   files.copy_to(folder)    copies them unchanged
 //   restore_files(folder, handed_in)   points `uploads` and `typed` at such a copy
 //
-// Left out are the files that intake never reads: what desktops, builds and git leave in a folder,
-// and the course's own folders in a learner's clone. No link is followed. Neither digest depends on
-// the learner's name, or on whether Moodle has put the files into folders.
+// Left out are the files that intake never reads: what desktops, editors, builds and git leave in a
+// folder, and the course's own folders in a learner's clone. No link is followed. Neither digest
+// depends on the learner's name, or on whether Moodle has put the files into folders.
 // Thread rule: as os::run_process().
 #pragma once
 

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/machine_error.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/assessment.hpp>
 #include <grader/engine/class/upload_files.hpp>
@@ -9,6 +10,9 @@
 #include <grader/report/printable.hpp>
 
 #include <nlohmann/json.hpp>
+
+#include <fcntl.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cassert>
@@ -18,7 +22,7 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr const char* upload_file = "upload.json";
-constexpr const char* unfinished_upload = "unfinished";
+constexpr const char* unfinished_uploads = "unfinished";
 
 bool is_upload_stamp(const std::string& name) {
   return name.size() == UploadIdentity().stamp().size() && name.starts_with('u') &&
@@ -31,13 +35,15 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(UploadIdentity, assignment, learner, order, i
                                    content)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Learner, key, name, id, platform, is_importable, reply_to,
                                    report)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StoredUpload, stamp, identity, learner, time, superseded, bytes,
-                                   is_stand_in)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StoredUpload, stamp, identity, learner, time, modified,
+                                   superseded, bytes, is_stand_in)
 
 UploadStore::UploadStore(const fs::path& records) : folder_(records / "uploads") {
   std::error_code absent;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder_, absent))
-    if (is_upload_stamp(entry.path().filename().string())) read_upload(entry.path());
+  const std::set<fs::path> sorted(fs::directory_iterator(folder_, absent),
+                                  fs::directory_iterator());
+  for (const fs::path& folder : sorted)
+    if (is_upload_stamp(folder.filename().string())) read_upload(folder);
 }
 
 void UploadStore::read_upload(const fs::path& folder) {
@@ -47,7 +53,8 @@ void UploadStore::read_upload(const fs::path& folder) {
     auto upload = nlohmann::json::parse(read_text(folder / upload_file)).get<StoredUpload>();
     if (upload.stamp != folder.filename()) throw UsageError(trouble);
     contents_[upload.bytes] = upload.identity.content;
-    uploads_[folder.filename()] = std::move(upload);
+    const StoredUpload& stored = uploads_[folder.filename()] = std::move(upload);
+    by_learner_[stored.learner.key].push_back(&stored);
   } catch (const nlohmann::json::exception&) {
     throw UsageError(trouble);
   }
@@ -64,37 +71,73 @@ StoredUpload UploadStore::identify(const Course& course, const std::string& assi
   upload.stamp = upload.identity.stamp();
   upload.learner = learner_of(from);
   upload.time = from.time;
+  upload.modified = from.modified;
   upload.superseded = from.superseded;
+  if (from.modified.empty() || uploads_.contains(upload.stamp) || !by_learner_.contains(from.key()))
+    return upload;
+  // If the worksheet is about another stored upload, its marks must not make these files a new one.
+  const StoredUpload* same_files = nullptr;
+  bool is_about_other = false;
+  for (const StoredUpload* one : by_learner_.at(from.key())) {
+    if (one->identity.content == content && one->modified != from.modified) same_files = one;
+    if (one->identity.content != content && one->modified == from.modified) is_about_other = true;
+  }
+  if (same_files != nullptr && is_about_other) return *same_files;
   return upload;
 }
 
-fs::path UploadStore::begin_upload() const {
-  fs::remove_all(folder_ / unfinished_upload);
-  return folder_ / unfinished_upload;
+bool UploadStore::contradicts(const StoredUpload& upload, const std::string& modified) const {
+  if (modified.empty() || !by_learner_.contains(upload.learner.key)) return false;
+  return std::ranges::any_of(by_learner_.at(upload.learner.key), [&](const StoredUpload* one) {
+    const bool has_same_files = one->identity.content == upload.identity.content;
+    return !one->modified.empty() && has_same_files != (one->modified == modified);
+  });
 }
 
-void UploadStore::finish_upload(const StoredUpload& upload) {
+fs::path UploadStore::begin_upload(const StoredUpload& upload) const {
   assert(upload.stamp == upload.identity.stamp());
   assert(upload.learner.key == upload.identity.learner);
-  write_synced(
-      folder_ / unfinished_upload / upload_file,
-      nlohmann::json(upload).dump(1, ' ', false, nlohmann::json::error_handler_t::replace));
-  fs::rename(folder_ / unfinished_upload, folder_of(upload.stamp));
-  sync_to_disk(folder_);
-  read_upload(folder_of(upload.stamp));  // as later runs will find it
+  fs::path folder = folder_ / unfinished_uploads / upload.stamp;
+  fs::remove_all(folder);
+  fs::create_directories(folder);
+  const std::string text =
+      nlohmann::json(upload).dump(1, ' ', false, nlohmann::json::error_handler_t::replace);
+  if (!write_through(folder / upload_file, text))
+    throw MachineError(say("course.unwritable", folder.string()));
+  return folder;
 }
 
-void UploadStore::add(const StoredUpload& upload, const Course& course, const HandedIn& from) {
-  if (uploads_.contains(upload.stamp)) return;
-  UploadFiles(course, from).copy_to(begin_upload());
-  finish_upload(upload);
+// Syncing each file by itself would take most of the first run of a large class.
+void UploadStore::finish_uploads(const std::vector<std::string>& stamps) {
+  if (stamps.empty()) return;
+  if (const int descriptor = ::open(folder_.c_str(), O_RDONLY | O_CLOEXEC); descriptor >= 0) {
+    ::syncfs(descriptor);
+    ::close(descriptor);
+  }
+  for (const std::string& stamp : stamps) {
+    fs::rename(folder_ / unfinished_uploads / stamp, folder_of(stamp));
+    read_upload(folder_of(stamp));  // as later runs will find it
+  }
+  fs::remove_all(folder_ / unfinished_uploads);
+  sync_to_disk(folder_);
+}
+
+void UploadStore::add(const Course& course,
+                      const std::vector<std::pair<StoredUpload, HandedIn>>& uploads) {
+  std::vector<std::string> stamps;
+  for (const auto& [upload, from] : uploads) {
+    assert(!uploads_.contains(upload.stamp));
+    UploadFiles(course, from).copy_to(begin_upload(upload));
+    stamps.push_back(upload.stamp);
+  }
+  finish_uploads(stamps);
 }
 
 void UploadStore::add_stand_in(const StoredUpload& upload, const Assessment& assessment) {
   assert(upload.is_stand_in);
   if (uploads_.contains(upload.stamp)) return;
-  write_synced(begin_upload() / stand_in_file, stored_form(assessment));
-  finish_upload(upload);
+  write_text(begin_upload(upload) / stand_in_file, stored_form(assessment));
+  finish_uploads({upload.stamp});
 }
 
 Learner learner_of(const HandedIn& handed_in) {

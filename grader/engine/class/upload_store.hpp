@@ -7,8 +7,10 @@
 // Interface:
 //   UploadStore store(records)
 //   store.identify(course, assignment, handed_in)   the upload, with its stamp; nothing is written
-//   store.add(upload, course, handed_in)            stores it, unless it is there
-//   store.add_stand_in(upload, assessment)          the same without files (conversion.hpp)
+//   store.contradicts(upload, modified)             has Moodle given these files another time, or
+//                                                   this time to other files of the learner?
+//   store.add(course, uploads)                      stores new uploads
+//   store.add_stand_in(upload, assessment)          stores one without files (conversion.hpp)
 //   store.all(), store.folder_of(stamp)
 //   learner_of(handed_in)
 //
@@ -29,10 +31,11 @@ inline constexpr const char* stand_in_file = "stand-in.json";  // its Assessment
 struct StoredUpload {
   std::string stamp;
   UploadIdentity identity;
-  Learner learner;  // as in the first download that had this upload
-  std::string time;
-  std::vector<std::string> superseded;  // as in HandedIn
-  std::string bytes;                    // UploadFiles::bytes_digest()
+  Learner learner;   // as in the first download that had this upload
+  std::string time;  // as in HandedIn, as are the next two
+  std::string modified;
+  std::vector<std::string> superseded;
+  std::string bytes;  // UploadFiles::bytes_digest()
   bool is_stand_in = false;
 };
 
@@ -42,7 +45,8 @@ class UploadStore {
 
   [[nodiscard]] StoredUpload identify(const Course& course, const std::string& assignment,
                                       const HandedIn& from) const;
-  void add(const StoredUpload& upload, const Course& course, const HandedIn& from);
+  [[nodiscard]] bool contradicts(const StoredUpload& upload, const std::string& modified) const;
+  void add(const Course& course, const std::vector<std::pair<StoredUpload, HandedIn>>& uploads);
   void add_stand_in(const StoredUpload& upload, const Assessment& assessment);
 
   [[nodiscard]] const std::map<std::string, StoredUpload>& all() const { return uploads_; }
@@ -51,12 +55,13 @@ class UploadStore {
   }
 
  private:
-  [[nodiscard]] std::filesystem::path begin_upload() const;
-  void finish_upload(const StoredUpload& upload);
+  [[nodiscard]] std::filesystem::path begin_upload(const StoredUpload& upload) const;
+  void finish_uploads(const std::vector<std::string>& stamps);
   void read_upload(const std::filesystem::path& folder);
 
   std::filesystem::path folder_;
   std::map<std::string, StoredUpload> uploads_;  // by stamp
+  std::map<std::string, std::vector<const StoredUpload*>> by_learner_;
   std::map<std::string, std::string> contents_;  // the digest of the content, by that of the bytes
 };
 

@@ -128,6 +128,7 @@ bool Worksheet::mark(const Learner& learner, HandedIn& submission) const {
   bool is_listed = false;
   for (const std::size_t line : lines_for(learner)) {
     const std::string status = cell(line, "Status");
+    submission.modified = cell(line, "Last modified (submission)");
     if (has(status, " late")) submission.is_late = true;
     if (status.starts_with("Draft")) submission.is_draft = true;
     is_listed = is_listed || !status.starts_with("No submission");

@@ -118,9 +118,9 @@ class TermOracle {
   void check_reason(const Grade& grade, const std::vector<Work>& works) const {
     std::set<SheetRow> named;
     for (const auto& [value, rows] : grade.conflict) named.insert(rows.begin(), rows.end());
-    if (grade.waiting == Waiting::conflict)
+    if (grade.waiting == WaitReason::conflict)
       demand(named.size() > 1, "rule 1: a conflict names both rows");
-    if (grade.waiting != Waiting::written_points) return;
+    if (grade.waiting != WaitReason::written_points) return;
     for (const auto& [part, max] : world_.parts)
       demand(points_for(world_.stored.at(grade.upload), part, works).size() < 2,
              "rule 1: two values for a part are named as a conflict");

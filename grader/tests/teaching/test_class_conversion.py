@@ -97,7 +97,12 @@ def older(grade, small_course, teacher, tmp_path):
 def test_a_stored_class_keeps_its_grades_and_is_converted_once(older, version):
     results = older(version)
     before, files = results.before, results.files()
-    assert results.run().scores == before.scores and "Pinned grades: 0" in results.said
+    words = []
+    if version == "0.7.0-moodle":
+        assert "worksheet is from an earlier run" in results.run(status=2).said
+        head, *rows = json.loads(files[results.folder / "records/published.json"])["worksheet"]
+        words = ["--worksheet", write(results.folder.parent / "sheet.csv", csv_of([dict(zip(head, r)) for r in rows]))]
+    assert results.run(*words).scores == before.scores and "Pinned grades: 0" in results.said
     assert version == "0.2.0" or results.column("remark") == before.column("remark")
     assert version in ("0.2.0", "0.7.0-moodle") or results.gradebook() == before.gradebook()
     assert not (results.folder / "edited").exists()

@@ -165,12 +165,12 @@ def test_a_learner_who_has_left_blocks_nothing(canvas, results):
 def test_the_summary_names_exactly_the_grades_that_have_changed(canvas):
     results = canvas(ADA | BEN)
     results.decide("101", why="10", how="9")
-    assert "changed" not in canvas(ADA | BEN).said
+    assert "changed:" not in canvas(ADA | BEN).said
     results.decide("101", why="2")
     results.decide("102", why="4", how="5")
     said = canvas(ADA | BEN).said
     assert "Grades that have changed: 1\n  ada (101): 19 -> 11 (" in said and "ada (101): 19 -&gt; 11" in results.page()
-    assert "changed" not in canvas(ADA | BEN).said
+    assert "changed:" not in canvas(ADA | BEN).said
 
     # The fall is also named if the learner has had no grade in between.
     canvas(NEWER_ADA | BEN).decide("101", why="1", how="1")

@@ -122,7 +122,7 @@ def test_a_new_upload_needs_a_fresh_worksheet(moodle, judge, tmp_path):
     assert judge(tmp_path / "in.zip").gradebook() == {"11": "15"}
     write(tmp_path / "in.zip", zip_of({"B_12_assignsubmission_file/box.hpp": GOOD}))
     for words in ([], ["--worksheet", tmp_path / "sheet.csv"]):
-        assert "new upload, from B (12)" in judge(tmp_path / "in.zip", *words, status=2).said
+        assert "worksheet is from an earlier run" in judge(tmp_path / "in.zip", *words, status=2).said
     assert moodle({"A_11": GOOD, "B_12": GOOD}, sheet).gradebook() == {"11": "15", "12": "15"}
 
 

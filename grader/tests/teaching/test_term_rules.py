@@ -37,7 +37,7 @@ REMOVALS = {
         ("6: a percentage", "if («!is_percentage») return sum", "true"),
     ],
     "grade_rule.cpp": [
-        ("1: a conflict waits", "if («!grade.conflict.empty()») return Waiting::conflict", "false"),
+        ("1: a conflict waits", "if («!grade.conflict.empty()») return WaitReason::conflict", "false"),
         ("1: two decisions", '«note_conflict("decision", typed(one).decision, grade)»', "false"),
         ("1: two scores", '«note_conflict("score", typed(one).score, grade)»', "false"),
         ("1: two adjustments", '«note_conflict("adjust", typed(one).adjust, grade)»', "false"),
@@ -58,7 +58,7 @@ REMOVALS = {
         ("4: another upload's adjustment", "«!typed(*one).adjust.empty()»", "false"),
         ("5: only the same answer", "«one.answers.at(part) != upload.answers.at(part)»", "false"),
         ("5: the same answer shares", "«one.answers.at(part) != upload.answers.at(part)»", "&one != &upload"),
-        ("6: a score needs no points", "if («grade.score») return Waiting::no", "false"),
+        ("6: a score needs no points", "if («grade.score») return WaitReason::no", "false"),
         ("6: the score", "sum = «grade.score ? *grade.score : upload.tested.value()»",
          "upload.tested.value_or(grade.score.value_or(Hundredths()))"),
         ("6: the tests", "sum = «grade.score ? *grade.score : upload.tested.value()»",
