@@ -6,7 +6,7 @@
 # Interface:
 #   run_container ARGUMENT...   the arguments are those of `podman run`. Sets `status` to the command's exit code
 #
-# Invariant: the container ends when this script ends, whatever ends the script.
+# Invariant: the container ends when this script ends, whatever ends the script, and when its terminal is closed.
 
 : "${engine:?}"
 container=patina-$$-$(date +%s)
@@ -14,15 +14,18 @@ container=patina-$$-$(date +%s)
 remove_container() { { "$engine" stop "$container"; "$engine" rm --force "$container"; } >/dev/null 2>&1 </dev/null || :; }
 
 # A container outlives the engine's client, and a closed terminal may end the client before it has forwarded the signal.
-# So a watchdog waits for the end of this script. It tries twice, because the container may have been just starting.
+# So a watchdog waits until this script has ended, or until its terminal is closed. It tries twice, because the container
+# may have been just starting.
 start_watchdog() {
   watchdog=$( (
     trap '' HUP INT TERM
-    while kill -0 $$; do sleep 1; done
+    [ -z "$has_terminal" ] || exec 5>&2
+    exec 2>/dev/null
+    while kill -0 $$ && { [ -z "$has_terminal" ] || [ -t 5 ]; }; do sleep 1; done
     remove_container
     sleep 3
     remove_container
-  ) >/dev/null 2>&1 </dev/null & echo $!)
+  ) >/dev/null </dev/null & echo $!)
 }
 
 # Both engines take Ctrl-P as the first of their keys for detaching, but gdb and the demo's prompt need it. Only Podman
@@ -53,10 +56,12 @@ run_into_pipe() {
 
 run_container() {
   set -- "--name=$container" --stop-timeout=3 "$@"
+  # A container's terminal mixes stderr into stdout, so it gets one only if nothing is redirected.
+  [ -t 0 ] && [ -t 1 ] && [ -t 2 ] && has_terminal=yes || has_terminal=
   start_watchdog
   trap : INT  # the engine forwards Ctrl-C, and the command decides what to do
   status=0
-  if [ -t 0 ] && [ -t 1 ] && [ -t 2 ]; then  # a container's terminal mixes stderr into stdout
+  if [ -n "$has_terminal" ]; then
     run_in_terminal "$@" || status=$?
   else
     # With --interactive the engine reads all input, also that of a loop around ./grade, or the keys meant for a pager.

@@ -21,6 +21,7 @@ from releases import LATEST, RELEASES
 from watching import PATIENCE_S
 
 MAC = ROOT / "grader/tests/podman/mac.sh"
+ENDING_S = 90
 CLONE = "My Courses/patina"
 TEACHERS_CLONE = "Teaching/patina"  # a clone with assignments refuses to make the folder for an evening
 CONTAINER_FILES = ["grade", "Containerfile", "grader/cmake/container*", "grader/cmake/packages.txt",
@@ -63,7 +64,7 @@ class Terminal:
     def close(self):
         """Closes the window."""
         os.close(self.screen)
-        self.process.wait()
+        self.process.wait(timeout=ENDING_S)
 
 
 class RealLaptop:
@@ -80,15 +81,20 @@ class RealLaptop:
         return self.run(*self.words(line, folder, network), **options)
 
     @contextlib.contextmanager
-    def terminal(self, line, folder=CLONE):
-        """Types the line in a window. Afterwards closes the window, and checks that its container ends."""
+    def terminal(self, line, folder=CLONE, forwards_hangup=True):
+        """Types the line in a window. Afterwards closes the window, and checks that its container ends.
+
+        Only the window's shell gets SIGHUP. Whether it forwards that before the engine's client fails is a race, which
+        a shell that never forwards the signal always loses.
+        """
         before = self.containers()
-        terminal = Terminal(self.words(line, folder))
+        shell = [] if forwards_hangup else ["sh", "-c", 'trap : HUP; "$@"', "sh"]
+        terminal = Terminal([*shell, *self.words(line, folder)])
         try:
             yield terminal
         finally:
             terminal.close()
-        deadline = time.monotonic() + 90
+        deadline = time.monotonic() + ENDING_S
         while left := self.containers() - before:
             assert time.monotonic() < deadline, f"a container has outlived its terminal: {left}"
             time.sleep(0.2)

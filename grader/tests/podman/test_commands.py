@@ -5,6 +5,7 @@
 
 import re
 
+import pytest
 from real_laptop import CLONE, in_ci_after_a_change
 
 pytestmark = in_ci_after_a_change
@@ -43,7 +44,7 @@ def test_tab_completes_ids(laptop):
     assert re.search(r"(?m)^1a\.01\b", done.stdout) and done.stderr == ""
 
 
-def test_closing_the_terminal_ends_a_watch_that_is_building(laptop):
-    for task in ("1a", "1b", "1c"):
-        with laptop.terminal(f"./grade watch {task}") as terminal:
-            terminal.expect("Building|q quit")
+@pytest.mark.parametrize("task, forwards_hangup", [("1a", True), ("1b", False)])
+def test_closing_the_terminal_ends_a_watch_that_is_building(laptop, task, forwards_hangup):
+    with laptop.terminal(f"./grade watch {task}", forwards_hangup=forwards_hangup) as terminal:
+        terminal.expect("Building|q quit")
