@@ -10,10 +10,12 @@ import pty
 import re
 import select
 import shutil
+import signal
 import struct
 import subprocess
 import termios
 import time
+from pathlib import Path
 
 import pytest
 from course_files import ROOT, edit
@@ -61,6 +63,20 @@ class Terminal:
         self.unread = text[found.end():].encode()
         return found
 
+    def kill_client(self):
+        """Kills the engine's client, and the script that has started it. A hangup may end both before the client has
+        forwarded the signal, but only if it wins a race.
+        """
+        def words(process):
+            return Path(f"/proc/{process}/cmdline").read_text().split("\0")
+
+        chain = [self.process.pid]
+        while "--tty" not in words(chain[-1]):
+            chain.append(int(Path(f"/proc/{chain[-1]}/task/{chain[-1]}/children").read_text().split()[-1]))
+        for process in [one for one in chain if one == chain[-1] or "container.sh" in " ".join(words(one))]:
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(process, signal.SIGKILL)
+
     def close(self):
         """Closes the window."""
         os.close(self.screen)
@@ -81,15 +97,10 @@ class RealLaptop:
         return self.run(*self.words(line, folder, network), **options)
 
     @contextlib.contextmanager
-    def terminal(self, line, folder=CLONE, forwards_hangup=True):
-        """Types the line in a window. Afterwards closes the window, and checks that its container ends.
-
-        Only the window's shell gets SIGHUP. Whether it forwards that before the engine's client fails is a race, which
-        a shell that never forwards the signal always loses.
-        """
+    def terminal(self, line, folder=CLONE):
+        """Types the line in a window. Afterwards closes the window, and checks that its container ends."""
         before = self.containers()
-        shell = [] if forwards_hangup else ["sh", "-c", 'trap : HUP; "$@"', "sh"]
-        terminal = Terminal([*shell, *self.words(line, folder)])
+        terminal = Terminal(self.words(line, folder))
         try:
             yield terminal
         finally:

@@ -44,7 +44,9 @@ def test_tab_completes_ids(laptop):
     assert re.search(r"(?m)^1a\.01\b", done.stdout) and done.stderr == ""
 
 
-@pytest.mark.parametrize("task, forwards_hangup", [("1a", True), ("1b", False)])
-def test_closing_the_terminal_ends_a_watch_that_is_building(laptop, task, forwards_hangup):
-    with laptop.terminal(f"./grade watch {task}", forwards_hangup=forwards_hangup) as terminal:
+@pytest.mark.parametrize("task, loses_client", [("1a", False), ("1b", True)])
+def test_closing_the_terminal_ends_a_watch_that_is_building(laptop, task, loses_client):
+    with laptop.terminal(f"./grade watch {task}") as terminal:
         terminal.expect("Building|q quit")
+        if loses_client:
+            terminal.kill_client()
