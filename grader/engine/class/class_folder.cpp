@@ -78,7 +78,7 @@ class ClassRun {
     const std::vector<std::string> absent = check_platform(plan, results.term);
     create_sheets(files, results);
     back_up_sheets(folder_, files);
-    results.log = read_log(folder_ / log_file);
+    results.log = read_log(folder_ / log_folder);
     const std::size_t lines_told = std::min(settings_.lines_told, results.log.lines().size());
     ClassOutputs outputs;
     if (!plan.platform.empty()) outputs.grades = grade_import(plan, results);
@@ -206,15 +206,14 @@ class ClassRun {
       }
     }
     log.date_new_lines(fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::localtime(std::time(nullptr))));
-    write_log(folder_ / log_file, log);
+    append_log(folder_ / log_folder, log);
     if (is_new_worksheet_ || settings_.lines_at_worksheet > log.lines().size())
       settings_.lines_at_worksheet = log.lines().size();
   }
 
   void write_outputs(const ClassResults& results, const std::vector<std::string>& absent,
                      ClassOutputs& outputs) {
-    outputs.lists = {steps_to_take(results, outputs.grades),
-                     things_to_know(results, outputs.grades, absent)};
+    outputs.lists = {steps_to_take(results, outputs.grades), things_to_know(results, absent)};
     if (!unlisted_.empty()) {
       StepList& list = outputs.lists.to_take.emplace_back();
       list.heading = say("class.do-unlisted", unlisted_.size());

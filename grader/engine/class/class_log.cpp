@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/class/class_log.hpp>
 
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include <ranges>
+#include <algorithm>
 
 namespace grader {
 
@@ -17,7 +19,7 @@ NLOHMANN_JSON_SERIALIZE_ENUM(Logged, {{Logged::grade, "grade"},
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LogLine, kind, learner, to, why, sheet, subject, column, from,
                                    time)
 
-ClassLog::ClassLog(const std::vector<LogLine>& lines) {
+ClassLog::ClassLog(const std::vector<LogLine>& lines) : first_new_(lines.size()) {
   for (const LogLine& line : lines) append(line);
 }
 
@@ -82,25 +84,35 @@ std::set<std::string> ClassLog::comments_of(const std::string& learner) const {
   return {comments.begin(), comments.end()};
 }
 
-ClassLog read_log(const std::filesystem::path& file) {
+ClassLog read_log(const std::filesystem::path& folder) {
   std::vector<LogLine> lines;
-  if (!std::filesystem::exists(file)) return ClassLog();
-  for (const std::string& text : lines_of(read_text(file))) {
-    try {
-      lines.push_back(nlohmann::json::parse(text).get<LogLine>());
-    } catch (const nlohmann::json::exception&) {
-      continue;  // the next run logs the present value again
+  for (const std::filesystem::path& file : files_under(folder)) {
+    if (file.extension() != ".jsonl") continue;
+    for (const std::string& text : lines_of(read_text(file))) {
+      try {
+        lines.push_back(nlohmann::json::parse(text).get<LogLine>());
+      } catch (const nlohmann::json::exception&) {
+        continue;  // the next run logs the present value again
+      }
     }
   }
   return ClassLog(lines);
 }
 
-void write_log(const std::filesystem::path& file, const ClassLog& log) {
+// A run in a copy of the folder may take the same number, so the name has a hash too.
+void append_log(const std::filesystem::path& folder, const ClassLog& log) {
   std::string text;
-  for (const LogLine& line : log.lines())
-    text +=
-        nlohmann::json(line).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
-  write_synced(file, text);
+  for (std::size_t i = log.first_new(); i < log.lines().size(); ++i)
+    text += nlohmann::json(log.lines()[i])
+                .dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) +
+            "\n";
+  if (text.empty()) return;
+  long last = 0;
+  for (const std::filesystem::path& file : files_under(folder))
+    if (file.extension() == ".jsonl") last = std::max(last, std::atol(file.filename().c_str()));
+  Sha256 hash;
+  hash.add(text);
+  write_synced(folder / fmt::format("{:06}-{:.8}.jsonl", last + 1, hash.hex()), text);
 }
 
 }  // namespace grader

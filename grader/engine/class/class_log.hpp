@@ -10,10 +10,12 @@
 //   log.note_cells(cells)       the same for all cells of all sheets, and for those that are gone
 //   log.grades_of(learner), log.comments_of(learner), log.last(..)
 //   log.date_new_lines(time)
-//   read_log(file), write_log(file, log)   JSON, one object on each line. A line that cannot be
-//                                          read is skipped
+//   read_log(folder)            skips a line that cannot be read
+//   append_log(folder, log)     writes the lines that `log` did not begin with into a new file
 //
-// Thread rule: one thread. Only read_log() and write_log() touch a file.
+// Each run has a file of its own, with a JSON object on each line. So an older copy of the results
+// that is copied over them leaves the log whole, and the next run names what the copy has undone.
+// Thread rule: one thread. Only read_log() and append_log() touch a file.
 #pragma once
 
 #include <grader/engine/class/sheets.hpp>
@@ -45,6 +47,7 @@ class ClassLog {
   void date_new_lines(const std::string& time);
 
   [[nodiscard]] const std::vector<LogLine>& lines() const { return lines_; }
+  [[nodiscard]] std::size_t first_new() const { return first_new_; }
   // The last value of this kind that was not empty.
   [[nodiscard]] std::string last(Logged kind, const std::string& learner) const;
   [[nodiscard]] std::set<Hundredths> grades_of(const std::string& learner) const;
@@ -58,10 +61,11 @@ class ClassLog {
                                                           const std::string& learner) const;
 
   std::vector<LogLine> lines_;
+  std::size_t first_new_;
   std::map<Subject, std::vector<std::string>> values_;  // oldest first
 };
 
-ClassLog read_log(const std::filesystem::path& file);
-void write_log(const std::filesystem::path& file, const ClassLog& log);
+ClassLog read_log(const std::filesystem::path& folder);
+void append_log(const std::filesystem::path& folder, const ClassLog& log);
 
 }  // namespace grader

@@ -33,6 +33,16 @@ void check_graders(const std::string& list) {
       throw UsageError(say("class.bad-sheet-name", name));
 }
 
+// An older export lacks the grades that were changed on the platform since.
+void replace_table(const std::string& file, CsvTable table, CsvTable& remembered,
+                   std::int64_t& saved) {
+  const std::int64_t time = std::filesystem::last_write_time(file).time_since_epoch().count();
+  if (!remembered.empty() && saved != 0 && time < saved && table != remembered)
+    throw UsageError(say("class.table-older", file));
+  remembered = std::move(table);
+  saved = time;
+}
+
 }  // namespace
 
 void remember_options(const TermOptions& options, ClassSettings& settings) {
@@ -51,16 +61,16 @@ void remember_options(const TermOptions& options, ClassSettings& settings) {
   }
   if (!options.due.empty()) settings.due = deadline_in(options.due);
   if (!options.roster.empty())
-    settings.roster = read_table(options.roster, options.encoding, roster_headings);
+    replace_table(options.roster, read_table(options.roster, options.encoding, roster_headings),
+                  settings.roster, settings.roster_saved);
   const std::string heading = import_heading(import_plan(options, settings));
   CsvTable& sheet = settings.worksheet;
   if (!options.worksheet.empty()) {
     if (settings.platform != "moodle") throw UsageError(say("class.worksheet-alone"));
     if (!std::filesystem::exists(options.worksheet))
       throw UsageError(say("class.no-worksheet", options.worksheet));
-    sheet = read_worksheet(options.worksheet, heading, options.encoding);
-    settings.worksheet_saved =
-        std::filesystem::last_write_time(options.worksheet).time_since_epoch().count();
+    replace_table(options.worksheet, read_worksheet(options.worksheet, heading, options.encoding),
+                  sheet, settings.worksheet_saved);
   }
   if (!sheet.empty() && column_in(sheet.front(), heading) == sheet.front().size())
     throw UsageError(say("class.bad-worksheet", heading));

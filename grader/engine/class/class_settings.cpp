@@ -17,7 +17,7 @@ constexpr int settings_format = 2;
 }  // namespace
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClassSettings, assignment, names, written, platform, column, due,
-                                   worksheet, worksheet_saved, roster, lines_told,
+                                   worksheet, worksheet_saved, roster, roster_saved, lines_told,
                                    lines_at_worksheet)
 
 bool has_settings(const std::filesystem::path& folder) {

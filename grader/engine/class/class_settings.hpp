@@ -35,6 +35,7 @@ struct ClassSettings {
   CsvTable worksheet;
   std::int64_t worksheet_saved = 0;  // its file's time, which tells a new download of it
   CsvTable roster;
+  std::int64_t roster_saved = 0;
 
   // Counts of the log's lines: those that a finished run has printed, and those up to the end of
   // the first run with this worksheet.

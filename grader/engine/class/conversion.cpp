@@ -271,7 +271,9 @@ std::vector<std::string> convert_older_folder(const OlderFolder& older) {
     log_older_row(ledger.rows.at(learner->key), settings.platform, log);
   }
   std::vector<std::string> told = conversion.finish(ledger.dropped);
-  write_log(folder / log_file, log);
+  log.date_new_lines(say("conversion.logged"));
+  fs::remove_all(folder / log_folder);  // of an attempt that was interrupted
+  append_log(folder / log_folder, log);
   settings.lines_told = settings.lines_at_worksheet = log.lines().size();
   for (const auto& [name, bytes] : unlisted) keep_in_old(folder, name, bytes);
   settings.written.merge(hashes_of(unlisted));

@@ -23,7 +23,7 @@
 
 namespace grader {
 
-inline constexpr const char* log_file = "records/log.jsonl";
+inline constexpr const char* log_folder = "records/log";
 
 struct OlderFolder {
   std::filesystem::path folder;

@@ -127,10 +127,42 @@ std::vector<ListedStep> uncounted_entries(const ClassResults& results) {
   return steps;
 }
 
-std::vector<ListedStep> doubtful_adjustments(const ClassResults& results) {
+// A teacher may have typed a zero or a penalty into the learner's other row by mistake.
+std::vector<ListedStep> entries_on_other_uploads(const ClassResults& results) {
+  std::vector<ListedStep> steps;
+  for (const ClassRow& row : results.rows) {
+    if (row.waits() || !row.is_in_download) continue;
+    for (const std::string& stamp : row.grade.others) {
+      const UploadEntries& typed = entries_of(results.entries.uploads, stamp);
+      const bool is_repeated =
+          (typed.score.empty() || (row.grade.score && typed.score.contains(*row.grade.score))) &&
+          (typed.adjust.empty() || (row.grade.adjust && typed.adjust.contains(*row.grade.adjust)));
+      if (is_repeated) continue;
+      steps.push_back({say("class.other-row", row.label(), row.points(),
+                           upload_words(results, row, row.upload, false),
+                           upload_words(results, row, results.upload(row, stamp), false)),
+                       report_address("reports/", row)});
+    }
+  }
+  return steps;
+}
+
+std::optional<Hundredths> points_without_score(const ClassRow& row) {
+  std::optional<Hundredths> sum = row.upload.tested;
+  for (const std::optional<Hundredths>& points : row.grade.parts)
+    if (sum) sum = *sum + points.value_or(Hundredths());
+  return sum;
+}
+
+std::vector<ListedStep> doubtful_entries(const ClassResults& results) {
   std::vector<ListedStep> steps;
   for (const ClassRow& row : results.rows) {
     const Grade& grade = row.grade;
+    if (const std::optional<Hundredths> earned = points_without_score(row);
+        !row.waits() && earned && grade.score > Hundredths() && grade.score < earned)
+      steps.push_back(
+          {say("class.check-lower", row.label(), grade.score->text(),
+               row_to_fill(results.entries, grade.upload, "score").text(), earned->text())});
     if (row.waits() || !grade.adjust || grade.adjust->amount == Hundredths()) continue;
     const Adjustment& adjust = *grade.adjust;
     const std::string place = rows_text(results.entries.uploads.at(grade.upload).adjust.at(adjust));
@@ -175,13 +207,14 @@ StepLists steps_to_take(const ClassResults& results, const GradeImport& grades) 
     if (!corrected.empty())
       lists.back().heading += " " + say("class.do-other-tests", fmt::join(corrected, ", "));
   }
+  add_list(lists, "class.do-other-row", entries_on_other_uploads(results));
   add_list(lists, "class.do-graded-there", left_out_steps(results, grades.graded_there, false));
   add_list(lists, "class.do-left-out", left_out_steps(results, grades.left_out, true));
+  add_list(lists, "class.do-replaced", left_out_steps(results, grades.replaced, false));
   return lists;
 }
 
-StepLists things_to_know(const ClassResults& results, const GradeImport& grades,
-                         const std::vector<std::string>& absent) {
+StepLists things_to_know(const ClassResults& results, const std::vector<std::string>& absent) {
   std::vector<ListedStep> missing;
   std::vector<ListedStep> ignored;
   for (const ClassRow& row : results.rows) {
@@ -216,8 +249,7 @@ StepLists things_to_know(const ClassResults& results, const GradeImport& grades,
   add_list(lists, "class.know-missing", std::move(missing));
   add_list(lists, "class.know-ignored", std::move(ignored));
   add_list(lists, "class.know-uncounted", uncounted_entries(results));
-  add_list(lists, "class.know-check", doubtful_adjustments(results));
-  add_list(lists, "class.know-replaced", left_out_steps(results, grades.replaced, false));
+  add_list(lists, "class.know-check", doubtful_entries(results));
   return lists;
 }
 

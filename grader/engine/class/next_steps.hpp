@@ -6,7 +6,7 @@
 //
 // Interface:
 //   steps_to_take(results, grades)       one list for each kind of thing that the teacher must do
-//   things_to_know(results, grades, ..)  who and what does not count, and what may be a slip
+//   things_to_know(results, absent)      who and what does not count, and what may be a slip
 //
 // `grades` is empty if there is no platform. No list is empty.
 // Invariant: each learner without a grade is in a list, with the grade that the platform may still
@@ -32,7 +32,6 @@ struct StepList {
 using StepLists = std::vector<StepList>;
 
 StepLists steps_to_take(const ClassResults& results, const GradeImport& grades);
-StepLists things_to_know(const ClassResults& results, const GradeImport& grades,
-                         const std::vector<std::string>& absent);
+StepLists things_to_know(const ClassResults& results, const std::vector<std::string>& absent);
 
 }  // namespace grader

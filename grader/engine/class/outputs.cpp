@@ -36,7 +36,9 @@ AnswerCard card_of(const ClassResults& results, const ClassRow& row, const TermU
   AnswerCard card;
   card.anchor = upload.stamp;
   card.learner = row.label();
-  card.place = row_to_fill(results.entries, upload.stamp, results.term.scale.parts[0].file).text();
+  const std::string& column = results.term.scale.parts[0].file;
+  for (const SheetRow& place : results.entries.rows.at(upload.stamp).at(column))
+    card.place += (card.place.empty() ? "" : say("class.or")) + place.text();
   card.is_late = upload.is_late;
   card.files = results.assessments.at(upload.stamp)->files;
   const UploadEntries& typed = entries_of(results.entries.uploads, upload.stamp);

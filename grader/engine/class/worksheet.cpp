@@ -192,6 +192,8 @@ bool Worksheet::fill_line(const ClassResults& results, std::size_t line, const C
   if (comment < cells.size() && (cells[comment].empty() || ours.contains(cells[comment]) ||
                                  ours.contains(cells[comment] + " ")))
     cells[comment] = worksheet_comment(row, results.term.scale.max());
+  else if (comment < cells.size() && hundredths_in(table_[line][grade_]) != row.grade.points)
+    result.notes.push_back(say("class.worksheet-comment", label(line), row.points()));
   filled.push_back(std::move(cells));
   return true;
 }

@@ -68,7 +68,8 @@ def stored_files(results):
 
 
 def log_of(results):
-    lines = (results.folder / "records/log.jsonl").read_text().splitlines()
+    lines = [line for file in sorted(results.folder.glob("records/log/*.jsonl"))
+             for line in file.read_text().splitlines()]
     return [{**json.loads(line), "time": ""} for line in lines]
 
 
@@ -214,9 +215,10 @@ class Term:
         for download in dice.sample(self.seen, len(self.seen)):
             if download != self.download:
                 self.command.finish(other, self.save(download))
-        for name in [*other.sheets(), "records/log.jsonl"]:
-            (other.folder / name).unlink(missing_ok=True)
-        shutil.rmtree(other.folder / "records/cache", ignore_errors=True)
+        for name in other.sheets():
+            (other.folder / name).unlink()
+        for name in ("records/log", "records/cache"):
+            shutil.rmtree(other.folder / name, ignore_errors=True)
         names = list(self.twin.sheets())
         for name, new_name in zip(names, dice.sample(names, len(names))):
             rows = self.twin.table(name)

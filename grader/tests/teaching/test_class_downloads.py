@@ -5,6 +5,9 @@
 The assignments have no tasks, so nothing is compiled.
 """
 
+import os
+import shutil
+
 import pytest
 from classroom import attempt, csv_of, participant, write, zip_of
 
@@ -112,6 +115,38 @@ def test_each_grade_that_an_import_replaces_is_named(with_gradebook):
     assert "will replace: 1." in said and "ada (101): 8.00 -> 7" in said and "The import overwrites" in said
 
 
+def test_an_older_gradebook_is_refused(with_gradebook, graded, tmp_path):
+    with_gradebook("8.00")
+    older = shutil.copy(tmp_path / "book.csv", tmp_path / "older.csv")
+    os.utime(older, (1, 1))
+    with_gradebook("9.00", status=1)
+    assert "is older than" in graded(tmp_path / "in.zip", "--roster", older, status=2, has_all_grades=False).said
+
+
+def test_what_an_older_copy_of_the_whole_folder_undoes_is_named(graded, essay, tmp_path):
+    source = write(tmp_path / "in", ADA)
+    graded(source).decide("101", why="8")
+    results = graded(source, "--sheet", "bob")
+    assert "decisions-1.csv, row 2 or decisions-bob.csv, row 2" in results.card("101")
+    copy = shutil.copytree(results.folder, tmp_path / "at-home")
+    results.decide("101", score="0")
+    assert graded(source).scores == {"101": "0"}
+    shutil.copytree(copy, results.folder, dirs_exist_ok=True)
+    said = graded(source).said
+    assert 'score in decisions-1.csv: "0" -> empty' in said and "ada (101): 0 -> 8" in said
+
+
+def test_a_zero_in_the_row_of_an_earlier_upload_is_a_step_to_take(graded, essay, tmp_path):
+    first = graded(write(tmp_path / "in.zip", zip_of(ADA))).decide("101", why="8")
+    source = write(tmp_path / "in.zip", zip_of({"ada_LATE_101_6001_why.md": "Because."}))
+    graded(source, status=1).decide("101", decision="accept")
+    graded(source).decide("101", upload=first, score="0")
+    results = graded(source)
+    assert "and not from decisions-1.csv, row 2 (score 0)" in results.said.split("What to do next")[1]
+    results.decide("101", upload=first, decision="ignore")
+    assert "No learner waits" in graded(source).said
+
+
 def test_an_appeal_is_kept_when_a_spreadsheet_has_dropped_zeros(graded, essay, tmp_path):
     source = write(tmp_path / "in", attempt("00123", "Ada", 1, {"why.md": "Because."}))
     graded(source, "--for", "blackboard", "--due", "2026-10-02").decide("00123", why="8")
@@ -120,8 +155,9 @@ def test_an_appeal_is_kept_when_a_spreadsheet_has_dropped_zeros(graded, essay, t
 
 
 @pytest.mark.parametrize("cells, told", [({"adjust": "-0.1"}, "is in points"), ({"adjust": "10%"}, "is a bonus"),
-                                         ({"adjust": "-2", "score": "9"}, "so the grade is 7")])
-def test_an_adjustment_that_may_be_a_slip_is_named_in_every_run(graded, essay, tmp_path, cells, told):
+                                         ({"adjust": "-2", "score": "9"}, "so the grade is 7"),
+                                         ({"score": "7"}, "is below the 8 points")])
+def test_an_entry_that_may_be_a_slip_is_named_in_every_run(graded, essay, tmp_path, cells, told):
     source = write(tmp_path / "in", ADA)
     graded(source).decide("101", why="8", **cells)
     assert told in graded(source).said and told in graded(source).said

@@ -12,7 +12,7 @@ import subprocess
 import zipfile
 
 import pytest
-from classroom import BOX, replace, write
+from classroom import BOX, Results, replace, write
 
 COMMANDS = ["run 1a.01", "submit 1a", "package gradescope --lab 01"]  # bench and prove use the same code as run
 
@@ -71,7 +71,7 @@ def synced_by(root, run, strace, tmp_path):
     """Returns a function that runs a command under strace, and lists in order the files that it replaced durably: it
     synced the file, renamed it, and then synced its folder.
     """
-    traced = [strace, "-y", "-o", tmp_path / "calls", "-e", "signal=none", "-e", "trace=fsync,/^rename"]
+    traced = [strace, "-y", "-o", tmp_path / "calls", "-e", "signal=none", "-e", "trace=fsync,syncfs,/^rename"]
 
     def trace(course, *words):
         run(*traced, root / "build/grader/grader", *words, cwd=course, env={"PATINA_ROOT": course})
@@ -103,9 +103,12 @@ def test_the_records_of_a_class_are_synced_and_its_folder_may_be_a_link(synced_b
     source = write(tmp_path / "in", {"a/notes.md": "", "b/notes.md": ""})
     results, link = tmp_path / "results", tmp_path / "link"
     synced = synced_by(small_course, "class", source, "--lab", "1a", "--out", results)
-    kept = ["decisions-1.csv", "backups/1/decisions-1.csv", "records/log.jsonl", "records/published.json"]
+    kept = ["decisions-1.csv", "backups/1/decisions-1.csv", "records/published.json"]
     assert {str(results / name) for name in kept} <= set(synced)
-    assert sum(name.endswith("/upload.json") for name in synced) == 2
+    assert re.search(r"syncfs.*\n(rename.*/unfinished/u.*\n){2}fsync.*/uploads>", (tmp_path / "calls").read_text())
+    Results(results).decide("a", score="0")
+    synced = synced_by(small_course, "class", source, "--lab", "1a", "--out", results)
+    assert any("/records/log/" in name for name in synced)
     link.symlink_to(results)
     (results / "results.csv").unlink()
     synced_by(small_course, "class", source, "--lab", "1a", "--out", link)
