@@ -143,6 +143,11 @@ function(patina_lab_apps name id)
       if(code STREQUAL "labs_on_auto")
         target_include_directories(${target} BEFORE PRIVATE "${CMAKE_BINARY_DIR}/overlay/${name}/${app}")
       endif()
+      # In a container, assertions and sanitizers name the files on the laptop. The database is left out, so that all
+      # folders of a laptop share its long build. The option cannot express a path with = or ; in it.
+      if("$ENV{PATINA_HOST_ROOT}" MATCHES "^[^=;]+$" AND NOT app STREQUAL "patina")
+        target_compile_options(${target} PRIVATE "-ffile-prefix-map=${CMAKE_SOURCE_DIR}/=$ENV{PATINA_HOST_ROOT}/")
+      endif()
       include("${folder}/${app}/app.cmake" OPTIONAL)  # the program's own settings for `target`
     endforeach()
   endforeach()

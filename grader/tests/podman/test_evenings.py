@@ -77,7 +77,10 @@ def test_a_guest_does_the_path_from_the_stick_and_compiles_neither_grader_nor_te
     guest.type("./grade run 1a; ./grade doctor", "evening")
     assert guest.compilations() == 0
     found = guest.type("./grade play 01 cats box-dangling --sanitize asan", "evening", status=None, merged=True)
-    assert "use-after-free" in found.stdout
+    assert "use-after-free" in found.stdout and " /course/labs/01-ownership/apps" not in found.stdout
+    moved = guest.type("./grade play 01 cats box-moved", "evening", status=None, merged=True)
+    guest.type(f"test -f '{re.search(r'(?m)^(/.*):[0-9]+: assertion failed', moved.stdout)[1]}'", "")
+    assert "podman load" in guest.type("cat README.txt", "stick").stdout
 
 
 def test_compiled_code_of_other_sources_is_not_used(guest):
