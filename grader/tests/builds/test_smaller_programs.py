@@ -55,5 +55,5 @@ def test_the_demos_program_has_the_same_verb_and_hands_over_a_learners_cluster(s
 def test_only_the_whole_grader_has_the_teachers_and_authors_code(run, need):
     for program in PROGRAMS:
         symbols = run(need("nm"), "--demangle", ROOT / "build/grader" / program).stdout.replace(" t ", " T ")
-        for name in ("write_ledger", "check_proofs", "make_package", "prove_mutant", "read_assignments"):
+        for name in ("grade_class", "check_proofs", "make_package", "prove_mutant", "read_assignments"):
             assert (f" T grader::{name}" in symbols) == (program == "grader"), name
