@@ -68,7 +68,8 @@ class ClassRun {
     remember_options(options_, settings_);
     is_new_worksheet_ = settings_.worksheet != earlier.worksheet;
     unlisted_ = mark_download(options_, settings_, submissions);
-    store_download(submissions, earlier);
+    store_download(submissions,
+                   is_new_worksheet_ || settings_.worksheet_saved != earlier.worksheet_saved);
     grading_.forget(keys_for(grading_.learners(), options_.again));
     if (settings_.is_of_older_release) convert();
     remove_older_sheet(folder_);
@@ -85,13 +86,14 @@ class ClassRun {
     log_changes(results, outputs.grades);
     write_outputs(results, absent, outputs);
     note_uploads(results);
-    const RunReport report{results,
-                           outputs,
-                           settings_.platform,
-                           notes_,
-                           lines_told,
-                           settings_.lines_at_worksheet,
-                           !options_.roster.empty() && settings_.roster != earlier.roster};
+    const RunReport report{
+        results,
+        outputs,
+        settings_.platform,
+        notes_,
+        lines_told,
+        settings_.lines_at_worksheet,
+        settings_.roster != earlier.roster || settings_.roster_saved != earlier.roster_saved};
     return {class_summary(report, folder_),
             state_of(results, !unlisted_.empty() || !outputs.grades.graded_there.empty())};
   }
@@ -99,7 +101,7 @@ class ClassRun {
  private:
   [[nodiscard]] fs::path records() const { return folder_ / "records"; }
 
-  void store_download(const std::vector<HandedIn>& submissions, const ClassSettings& earlier) {
+  void store_download(const std::vector<HandedIn>& submissions, bool has_fresh_worksheet) {
     constexpr std::size_t quick_uploads_max = 100;
     if (submissions.size() > store_.all().size() + quick_uploads_max) {
       fmt::print("{}\n", say("class.storing"));
@@ -119,8 +121,7 @@ class ClassRun {
     }
     // An earlier worksheet can't tell whether a new upload is late. Downloading it again gives its
     // file a later time, so this is no dead end.
-    if (!fresh.empty() && !settings_.worksheet.empty() && !is_new_worksheet_ &&
-        settings_.worksheet_saved == earlier.worksheet_saved)
+    if (!fresh.empty() && !settings_.worksheet.empty() && !has_fresh_worksheet)
       throw UsageError(say("class.worksheet-earlier"));
     store_.add(plan_.course, fresh);
   }

@@ -25,10 +25,11 @@ std::string counted_list(const char* heading, const std::vector<ListedStep>& ste
   return list_text({say(heading, steps.size()), steps});
 }
 
-// A learner's first grade, and a value in a cell that was empty, need no telling.
+// A learner's first grade, and a cell's first value, need no telling.
 std::string changes_part(const RunReport& report, const std::filesystem::path& folder) {
   const std::vector<LogLine>& lines = report.results.log.lines();
   std::map<std::string, std::string> last_grades;
+  std::set<std::string> filled_once;
   std::vector<ListedStep> grades;
   std::vector<ListedStep> cells;
   for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -37,7 +38,10 @@ std::string changes_part(const RunReport& report, const std::filesystem::path& f
       line.from = last_grades[line.learner];
       if (!line.to.empty()) last_grades[line.learner] = line.to;
     }
-    if (i < report.lines_told || line.from.empty() || line.from == line.to) continue;
+    const bool is_first = line.kind == Logged::cell
+                              ? filled_once.insert(line.sheet + line.subject + line.column).second
+                              : line.from.empty();
+    if (i < report.lines_told || is_first || line.from == line.to) continue;
     if (line.kind == Logged::grade || line.kind == Logged::cell)
       (line.kind == Logged::grade ? grades : cells)
           .push_back({log_sentence(line, report.results.term.learners)});

@@ -56,6 +56,13 @@ std::map<std::string, std::string> gradebook_cells(const ImportPlan& plan, Hundr
   const std::size_t ids =
       column_in(plan.roster.front(), plan.platform == "canvas" ? "ID" : "Username");
   const std::vector<std::size_t> columns = gradebook_columns(plan);
+  const bool is_gradebook =
+      ids < plan.roster.front().size() &&
+      std::ranges::any_of(plan.roster.front(), [](const std::string& heading) {
+        return heading.ends_with(')') || has(heading, "] |");
+      });
+  if (is_gradebook && columns.size() != 1 && !plan.column.empty())
+    throw UsageError(say("class.gradebook-lacks", plan.column));
   if (ids == plan.roster.front().size() || columns.size() != 1) {
     result.notes.push_back(say("class.gradebook-no-column", import_heading(plan)));
     return {};
@@ -71,6 +78,19 @@ std::map<std::string, std::string> gradebook_cells(const ImportPlan& plan, Hundr
   std::map<std::string, std::string> cells;
   for (const CsvRow& row : plan.roster) cells[in_lower_case(id_in(row[ids]))] = row[columns[0]];
   return cells;
+}
+
+std::map<std::string, std::string> worksheet_cells(const ImportPlan& plan) {
+  std::map<std::string, std::string> cells;
+  const std::size_t column = column_in(plan.worksheet.front(), import_heading(plan));
+  for (const CsvRow& row : plan.worksheet) cells[row.front()] = row.at(column);
+  return cells;
+}
+
+// The row "Points Possible" has no id.
+bool has_any_grade(const std::map<std::string, std::string>& cells) {
+  return std::ranges::any_of(
+      cells, [](const auto& cell) { return !cell.first.empty() && hundredths_in(cell.second); });
 }
 
 // A spreadsheet drops the leading zeros of an id.
@@ -91,9 +111,9 @@ bool may_replace_grade(const ClassResults& results, const ClassRow& row, const s
                        const std::string& shown, GradeImport& result) {
   const std::set<Hundredths> logged = results.log.grades_of(row.key);
   if (export_of(row.grade, row.is_in_download, shown, logged) == Export::yes) {
-    if (!is_blank_grade(shown) && hundredths_in(shown) != row.grade.points)
-      result.replaced.emplace_back(&row,
-                                   say("class.replaced", label, one_line(shown), row.points()));
+    const std::string there = is_blank_grade(shown) ? say("class.log-no-grade") : one_line(shown);
+    if (hundredths_in(shown) != row.grade.points)
+      result.replaced.emplace_back(&row, say("class.replaced", label, there, row.points()));
     return true;
   }
   if (!hundredths_in(shown))  // such as Canvas' "EX", which no score can match
@@ -121,8 +141,10 @@ GradeImport grade_import(const ImportPlan& plan, const ClassResults& results) {
   if (is_moodle) {
     Worksheet(plan.worksheet, import_heading(plan), results.term.learners)
         .fill(results, graded, result);
-    return result;
   }
+  // A first import fills an empty column. Later, an empty cell may have been cleared on purpose.
+  if (!has_any_grade(is_moodle ? worksheet_cells(plan) : shown)) result.replaced.clear();
+  if (is_moodle) return result;
   result.grades = graded.size();
   result.rows = graded;
   result.text = plan.platform == "canvas" ? canvas_import(plan, graded, results.term.scale.max())

@@ -35,8 +35,8 @@ struct GradeImport {
   GradedRows partly;  // groups of which it has only some members
   std::vector<std::pair<const ClassRow*, std::string>> graded_there;  // with a sentence each
   std::vector<std::pair<const ClassRow*, std::string>> left_out;      // for other reasons
-  std::vector<std::pair<const ClassRow*, std::string>> replaced;  // other grades on the platform
-  std::vector<std::string> notes;                                 // to read before the import
+  std::vector<std::pair<const ClassRow*, std::string>> replaced;      // the platform shows another
+  std::vector<std::string> notes;                                     // to read before the import
 };
 
 std::string import_heading(const ImportPlan& plan);

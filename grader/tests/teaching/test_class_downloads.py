@@ -86,9 +86,10 @@ def with_gradebook(graded, essay, tmp_path):
     graded(source, "--for", "canvas").decide("101", why="8")
     assert "The import overwrites" not in graded(source).said
 
-    def grade_again(cell, top="10.00", status=0):
+    def grade_again(cell, top="10.00", other="", status=0):
         rows = [{"Student": "    Points Possible", "ID": "", "Lab 1: One (77)": top},
-                {"Student": "Ada", "ID": "101", "Lab 1: One (77)": cell}]
+                {"Student": "Ada", "ID": "101", "Lab 1: One (77)": cell},
+                {"Student": "Ben", "ID": "102", "Lab 1: One (77)": other}]
         return graded(source, "--roster", write(tmp_path / "book.csv", csv_of(rows)), status=status,
                       has_all_grades=False)
 
@@ -106,13 +107,26 @@ def test_an_excused_learner_stays_excused(with_gradebook):
     assert results.gradebook() == {} and 'has "EX", which stays' in results.said
 
 
-def test_each_grade_that_an_import_replaces_is_named(with_gradebook):
+def test_each_grade_that_an_import_replaces_is_named(with_gradebook, graded, tmp_path):
     results = with_gradebook("8.00")
     assert "will replace" not in results.said and "The import overwrites" not in results.said
     results.decide("101", why="7")
     with_gradebook("8.00")
-    said = with_gradebook("8.00").said
+    said = graded(tmp_path / "in.zip").said
     assert "will replace: 1." in said and "ada (101): 8.00 -> 7" in said and "The import overwrites" in said
+
+
+def test_a_grade_that_was_cleared_on_the_platform_is_named(with_gradebook):
+    assert "will replace" not in with_gradebook("").said
+    results = with_gradebook("", other="6.00")
+    assert "ada (101): no grade -> 8" in results.said
+    results.decide("101", decision="ignore")
+    assert with_gradebook("", other="6.00").gradebook() == {}
+
+
+def test_a_gradebook_without_the_named_column_is_refused(with_gradebook, graded, tmp_path):
+    with_gradebook("EX")
+    assert "has no column" in graded(tmp_path / "in.zip", "--column", "Lab 9", status=2, has_all_grades=False).said
 
 
 def test_an_older_gradebook_is_refused(with_gradebook, graded, tmp_path):
@@ -134,6 +148,8 @@ def test_what_an_older_copy_of_the_whole_folder_undoes_is_named(graded, essay, t
     shutil.copytree(copy, results.folder, dirs_exist_ok=True)
     said = graded(source).said
     assert 'score in decisions-1.csv: "0" -> empty' in said and "ada (101): 0 -> 8" in said
+    results.decide("101", score="0")
+    assert 'score in decisions-1.csv: empty -> "0"' in graded(source).said
 
 
 def test_a_zero_in_the_row_of_an_earlier_upload_is_a_step_to_take(graded, essay, tmp_path):
