@@ -83,6 +83,7 @@ class ClassRun {
     const std::size_t lines_told = std::min(settings_.lines_told, results.log.lines().size());
     ClassOutputs outputs;
     if (!plan.platform.empty()) outputs.grades = grade_import(plan, results);
+    results.platform_grades = outputs.grades.platform_grades;
     log_changes(results, outputs.grades);
     write_outputs(results, absent, outputs);
     note_uploads(results);

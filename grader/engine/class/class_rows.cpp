@@ -40,6 +40,8 @@ std::string ClassRow::reason() const {
       return "";
     case WaitReason::conflict:
       return "conflict";
+    case WaitReason::told_to_wait:
+      return "wait";
     case WaitReason::all_ignored:
       return "ignored";
     case WaitReason::which_upload:

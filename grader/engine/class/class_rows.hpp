@@ -41,6 +41,7 @@ struct ClassResults {
   std::map<std::string, const Assessment*> assessments;  // by stamp
   std::vector<ClassRow> rows;                            // by name
   ClassLog log;
+  std::map<std::string, std::string> platform_grades;  // as in GradeImport
 
   [[nodiscard]] const TermUpload& upload(const ClassRow& row, const std::string& stamp) const;
 };

@@ -128,22 +128,23 @@ bool may_replace_grade(const ClassResults& results, const ClassRow& row, const s
 GradeImport grade_import(const ImportPlan& plan, const ClassResults& results) {
   GradeImport result;
   const bool is_moodle = plan.platform == "moodle";
-  std::map<std::string, std::string> shown;
-  if (!is_moodle) shown = gradebook_cells(plan, results.term.scale.max(), result);
+  const std::map<std::string, std::string> shown =
+      is_moodle ? worksheet_cells(plan) : gradebook_cells(plan, results.term.scale.max(), result);
+  std::optional<Worksheet> worksheet;
+  if (is_moodle) worksheet.emplace(plan.worksheet, import_heading(plan), results.term.learners);
   GradedRows graded;
   for (const ClassRow& row : results.rows) {
+    const std::string cell = is_moodle ? worksheet->grade_of(row) : cell_of_id(shown, row.id);
+    if (!is_blank_grade(cell)) result.platform_grades[row.key] = cell;
     if (export_of(row.grade, row.is_in_download, "", {}) != Export::yes) continue;
     if (row.platform != plan.platform || (!row.is_importable && !is_moodle))
       result.left_out.emplace_back(&row, say("class.out-no-id", row.label(), row.points()));
-    else if (may_replace_grade(results, row, row.label(), cell_of_id(shown, row.id), result))
-      graded.push_back(&row);
+    else if (is_moodle || may_replace_grade(results, row, row.label(), cell, result))
+      graded.push_back(&row);  // the worksheet asks for each member of a group
   }
-  if (is_moodle) {
-    Worksheet(plan.worksheet, import_heading(plan), results.term.learners)
-        .fill(results, graded, result);
-  }
+  if (is_moodle) worksheet->fill(results, graded, result);
   // A first import fills an empty column. Later, an empty cell may have been cleared on purpose.
-  if (!has_any_grade(is_moodle ? worksheet_cells(plan) : shown)) result.replaced.clear();
+  if (!has_any_grade(shown)) result.replaced.clear();
   if (is_moodle) return result;
   result.grades = graded.size();
   result.rows = graded;

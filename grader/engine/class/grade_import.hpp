@@ -36,7 +36,8 @@ struct GradeImport {
   std::vector<std::pair<const ClassRow*, std::string>> graded_there;  // with a sentence each
   std::vector<std::pair<const ClassRow*, std::string>> left_out;      // for other reasons
   std::vector<std::pair<const ClassRow*, std::string>> replaced;      // the platform shows another
-  std::vector<std::string> notes;                                     // to read before the import
+  std::map<std::string, std::string> platform_grades;  // by key, as far as they are known
+  std::vector<std::string> notes;                      // to read before the import
 };
 
 std::string import_heading(const ImportPlan& plan);

@@ -13,9 +13,7 @@ namespace {
 
 using UploadChoice = std::vector<const TermUpload*>;
 
-std::string entry_text(Decision decision) {
-  return decision == Decision::accept ? "accept" : "ignore";
-}
+std::string entry_text(Decision decision) { return decision_word(decision); }
 std::string entry_text(Hundredths points) { return points.text(); }
 std::string entry_text(const Adjustment& adjustment) { return adjustment.text(); }
 
@@ -140,6 +138,8 @@ class GradeRule {
 
   [[nodiscard]] WaitReason waiting(const TermUpload& upload, const Grade& grade) const {
     if (!grade.conflict.empty()) return WaitReason::conflict;
+    for (const TermUpload& one : uploads_)
+      if (typed(one).decision.contains(Decision::wait)) return WaitReason::told_to_wait;
     if (live_.empty()) return WaitReason::all_ignored;
     if (counted() == nullptr) return WaitReason::which_upload;
     if (grade.score) return WaitReason::no;

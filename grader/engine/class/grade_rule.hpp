@@ -20,6 +20,7 @@ namespace grader {
 enum class WaitReason {
   no,
   conflict,        // one cell has two different values
+  told_to_wait,    // some upload has `wait`
   all_ignored,     // every upload has `ignore`
   which_upload,    // numbers and approvals do not decide, or the download has another upload
   late,            // for approval, as are the next two

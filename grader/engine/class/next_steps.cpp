@@ -21,6 +21,11 @@ std::string rows_text(const std::set<SheetRow>& rows) {
 // With a space before it. Empty if the learner has never had a grade.
 std::string earlier_grade(const ClassResults& results, const ClassRow& row) {
   const std::string exported = results.log.last(Logged::exported, row.key);
+  const auto shown = results.platform_grades.find(row.key);
+  if (shown != results.platform_grades.end() &&
+      hundredths_in(shown->second) != hundredths_in(exported))
+    return " " + say("class.platform-showed", one_line(shown->second)) +
+           (exported.empty() ? "" : " " + say("class.platform-may-show", exported));
   if (!exported.empty()) return " " + say("class.platform-may-show", exported);
   const std::string last = results.log.last(Logged::grade, row.key);
   return last.empty() || !row.waits() ? "" : " " + say("class.last-grade", last);
@@ -64,6 +69,11 @@ std::string what_waits(const ClassResults& results, const ClassRow& row) {
   const Grade& grade = row.grade;
   if (grade.waiting == WaitReason::written_points) return missing_points(results, row);
   std::vector<std::string> parts;
+  for (const TermUpload& upload : results.term.uploads.at(row.key)) {
+    const Typed<Decision>& typed = entries_of(results.entries.uploads, upload.stamp).decision;
+    if (grade.waiting == WaitReason::told_to_wait && typed.contains(Decision::wait))
+      parts.push_back(rows_text(typed.at(Decision::wait)));
+  }
   for (const auto& [value, rows] : grade.conflict)
     parts.push_back(say("class.value-in", grade.conflict_column, value, rows_text(rows)));
   if (parts.empty()) {
@@ -165,7 +175,10 @@ std::vector<ListedStep> doubtful_entries(const ClassResults& results) {
                row_to_fill(results.entries, grade.upload, "score").text(), earned->text())});
     if (row.waits() || !grade.adjust || grade.adjust->amount == Hundredths()) continue;
     const Adjustment& adjust = *grade.adjust;
-    const std::string place = rows_text(results.entries.uploads.at(grade.upload).adjust.at(adjust));
+    const std::set<SheetRow>& rows = results.entries.uploads.at(grade.upload).adjust.at(adjust);
+    const std::string place = rows_text(rows);
+    if (rows.size() > 1)
+      steps.push_back({say("class.check-twice", row.label(), adjust.text(), place)});
     if (grade.score)
       steps.push_back({say("class.check-both", row.label(), grade.score->text(), adjust.text(),
                            place, row.points())});
@@ -184,6 +197,7 @@ StepLists steps_to_take(const ClassResults& results, const GradeImport& grades) 
   for (const auto& [waiting, heading] : std::initializer_list<std::pair<WaitReason, const char*>>{
            {WaitReason::grader_failed, "class.do-fault"},
            {WaitReason::conflict, "class.do-conflict"},
+           {WaitReason::told_to_wait, "class.do-wait"},
            {WaitReason::which_upload, "class.do-choose"},
            {WaitReason::earlier_entry, "class.do-new-upload"},
            {WaitReason::late, "class.do-late"},

@@ -21,8 +21,8 @@ CsvRow result_cells(const ClassResults& results, const ClassRow& row,
     cells.push_back(is_known ? score->score.text() : "");
   }
   const UploadEntries& typed = entries_of(results.entries.uploads, grade.upload);
-  std::string decision = typed.is_ignored() ? "ignore" : "accept";
-  if (typed.decision.size() != 1) decision.clear();
+  const std::string decision =
+      typed.decision.size() == 1 ? decision_word(typed.decision.begin()->first) : "";
   cells.insert(
       cells.end(),
       {csv_text(row.assessment->note), csv_text("reports/" + row.report), csv_text(row.id),

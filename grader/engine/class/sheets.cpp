@@ -154,10 +154,12 @@ class SheetReader {
     }
     assert(column.name == "decision");
     std::string word = in_lower_case(text);
-    if (word != "accept" && word != "ignore")
-      refuse_row(place, say("class.cell-decision", quoted_cell(text)));
-    typed.decision[word == "accept" ? Decision::accept : Decision::ignore].insert(place);
-    return word;
+    for (const Decision decision : {Decision::accept, Decision::ignore, Decision::wait}) {
+      if (word != decision_word(decision)) continue;
+      typed.decision[decision].insert(place);
+      return word;
+    }
+    refuse_row(place, say("class.cell-decision", quoted_cell(text)));
   }
 
   void check_unread(const Sheet& sheet, const SheetLayout& layout, std::size_t index) {

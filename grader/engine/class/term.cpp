@@ -30,6 +30,11 @@ std::string UploadIdentity::stamp() const {
 
 std::string SheetRow::text() const { return say("class.sheet-row", sheet, row); }
 
+std::string decision_word(Decision decision) {
+  if (decision == Decision::wait) return "wait";
+  return decision == Decision::accept ? "accept" : "ignore";
+}
+
 const UploadEntries& entries_of(const EntriesByUpload& entries, const std::string& stamp) {
   static const UploadEntries none;
   const auto found = entries.find(stamp);

@@ -84,7 +84,9 @@ struct SheetRow {
   friend auto operator<=>(const SheetRow&, const SheetRow&) = default;
 };
 
-enum class Decision { accept, ignore };
+enum class Decision { accept, ignore, wait };
+
+std::string decision_word(Decision decision);
 
 // The different values that were typed for one cell, each with the rows that have it.
 template <class Value>

@@ -136,6 +136,11 @@ bool Worksheet::mark(const Learner& learner, HandedIn& submission) const {
   return is_listed;
 }
 
+std::string Worksheet::grade_of(const Learner& learner) const {
+  const std::vector<std::size_t> lines = lines_for(learner);
+  return lines.empty() ? "" : table_[lines.front()][grade_];
+}
+
 std::vector<std::string> Worksheet::absent() const {
   std::set<std::size_t> present;
   for (const auto& [key, row] : learners_)

@@ -10,6 +10,7 @@
 //   read_worksheet(file, column, ..)     the table, normalised to the spelling that Moodle imports
 //   mark(learner, submission)            marks it as late or as a draft. Returns false if the
 //                                        worksheet does not know of this submission
+//   grade_of(learner)                    the cell with the grade; of a group, its first member's
 //   absent()                             the participants who have no submission
 //   compare_maxima(max, notes)           a UsageError if Moodle would skip the highest grades
 //   fill(results, rows, result)          writes these rows' lines, with grades and comments
@@ -29,6 +30,7 @@ class Worksheet {
   Worksheet(const CsvTable& table, const std::string& column, const Learners& learners);
 
   bool mark(const Learner& learner, HandedIn& submission) const;
+  [[nodiscard]] std::string grade_of(const Learner& learner) const;
   [[nodiscard]] std::vector<std::string> absent() const;
   void compare_maxima(Hundredths max, std::vector<std::string>& notes) const;
   void fill(const ClassResults& results, const GradedRows& rows, GradeImport& result) const;

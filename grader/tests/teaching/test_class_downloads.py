@@ -49,9 +49,10 @@ def test_an_attempt_is_late_after_the_deadline_is_corrected(graded, essay, tmp_p
 def moodle(graded, essay, tmp_path):
     """Grades a download with Ada's answer, and a worksheet that has this day for her submission."""
 
-    def grade_download(answer, day, shown="Submitted for grading", status=0):
+    def grade_download(answer, day, shown="Submitted for grading", status=0, grade=""):
         source = write(tmp_path / "in", {"Ada_11_assignsubmission_file/why.md": answer})
-        row = participant(11, "Ada", shown, top=10) | {"Last modified (submission)": f"{day} October 2026, 9:30 AM"}
+        row = participant(11, "Ada", shown, grade, top=10)
+        row["Last modified (submission)"] = f"{day} October 2026, 9:30 AM"
         return graded(source, "--for", "moodle", "--worksheet", write(tmp_path / "sheet.csv", csv_of([row])),
                       status=status)
 
@@ -120,8 +121,31 @@ def test_a_grade_that_was_cleared_on_the_platform_is_named(with_gradebook):
     assert "will replace" not in with_gradebook("").said
     results = with_gradebook("", other="6.00")
     assert "ada (101): no grade -> 8" in results.said
-    results.decide("101", decision="ignore")
-    assert with_gradebook("", other="6.00").gradebook() == {}
+    results.decide("101", decision="wait")
+    assert "the platform had 0.00" in with_gradebook("0.00").said and results.gradebook() == {}
+
+
+def test_a_grade_is_held_back_whatever_the_learner_uploads(graded, essay, tmp_path):
+    first = graded(write(tmp_path / "in.zip", zip_of(ADA))).decide("101", why="8", decision="wait")
+    source = write(tmp_path / "in.zip", zip_of({"ada_101_6001_why.md": "Because."}))
+    results = graded(source)
+    assert results.waiting == {"101": "wait"} and "ada (101): decisions-1.csv, row 2." in results.said
+    results.decide("101", upload=first, decision="")
+    assert graded(source).scores == {"101": "8"}
+
+
+def test_equal_penalties_of_two_graders_are_named(graded, essay, tmp_path):
+    source = write(tmp_path / "in", ADA)
+    results = graded(source, "--sheet", "bob")
+    for sheet in results.sheets():
+        results.decide("101", sheet, why="8", adjust="-2")
+    assert "and counts once" in graded(source).said and results.scores == {"101": "6"}
+
+
+def test_moodle_lists_only_the_grades_that_an_import_changes(moodle):
+    assert "will replace" not in moodle("First.", 1, grade="8.00").said
+    moodle("First.", 1, grade="8.00").decide("11", why="7")
+    assert "will replace: 1." in moodle("First.", 1, grade="8.00").said
 
 
 def test_a_gradebook_without_the_named_column_is_refused(with_gradebook, graded, tmp_path):

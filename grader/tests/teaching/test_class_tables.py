@@ -109,7 +109,7 @@ def test_a_mistake_in_a_sheet_is_named_and_changes_nothing(graded, sheet, tmp_pa
     for mistake, advice in (
             ({"why": "12.05.2026"}, "from 0 to 10"), ({"why": "7/10"}, "from 0 to 10"), ({"why": "-1"}, "from 0"),
             ({"why": "10.01"}, "from 0 to 10"), ({"score": "11"}, "from 0 to 10"), ({"adjust": "-150%"}, "adjustment"),
-            ({"adjust": "late"}, "adjustment"), ({"decision": "keep"}, "accept or ignore"),
+            ({"adjust": "late"}, "adjustment"), ({"decision": "keep"}, "accept, ignore or wait"),
             ({"id": gil["id"]}, "only some columns were sorted"), ({"learner": gil["learner"]}, "were sorted"),
             ({"upload": ""}, "no upload's stamp"), ({"upload": "u000000000000"}, "no upload u000000000000"),
             ({"upload": "", "decision": "drop"}, "no test")):
