@@ -29,8 +29,9 @@ AFTER_THE_TASKS = ["tools", "review"]
 AFTER_THE_LABS = {
     "Reference": ["docs/glossary", "docs/coroutines", "docs/reports", "docs/explorer-and-simulator", "docs/drill",
                   "docs/grader", "docs/library", "docs/benchmarks", "docs/measuring", "docs/book/rust-errors"],
-    "Hosts and teachers": ["docs/workshop", "docs/workshop-ownership", "docs/workshop-concurrency", "docs/first-class",
-                           "docs/courses", "docs/handouts", "docs/judging", "docs/grading"],
+    "Hosts and teachers": ["docs/workshop", "docs/workshop-ownership", "docs/workshop-concurrency",
+                           "docs/workshop-raft", "docs/first-class", "docs/courses", "docs/handouts", "docs/judging",
+                           "docs/grading"],
     "Operators": ["docs/operations", "docs/redis", "docs/transactions", "docs/queries", "docs/zones"],
     "Contributors": ["CONTRIBUTING", "docs/architecture", "grader/README", "docs/database",
                      "labs/05-cluster/server/README", "docs/refuse", "CHANGELOG"],

@@ -12,7 +12,7 @@ from course_files import BOX, ROOT, commands_of
 from real_laptop import booted_mac
 
 pytestmark = pytest.mark.full
-EVENINGS = {"01": "workshop-ownership.md", "02": "workshop-concurrency.md", "03": "workshop.md"}
+EVENINGS = {"01": "workshop-ownership.md", "02": "workshop-concurrency.md", "03": "workshop-raft.md"}
 
 
 def the_day_before(lab):
