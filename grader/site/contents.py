@@ -33,7 +33,7 @@ AFTER_THE_LABS = {
                            "docs/workshop-raft", "docs/first-class", "docs/courses", "docs/handouts", "docs/judging",
                            "docs/grading"],
     "Operators": ["docs/operations", "docs/redis", "docs/transactions", "docs/queries", "docs/zones"],
-    "Contributors": ["CONTRIBUTING", "docs/architecture", "grader/README", "docs/database",
+    "Contributors": ["CONTRIBUTING", "docs/architecture", "docs/course-files", "grader/README", "docs/database",
                      "labs/05-cluster/server/README", "docs/refuse", "CHANGELOG"],
 }
 
