@@ -184,18 +184,18 @@ def test_a_handout_is_enough_on_bare_debian(course, teach, run, scratch):
     correct(course)
     teach("handout again")
     debian = BareRoot(run, scratch("handout-alone")).make("trixie")
-    run("cp", "-R", "patina", "patina-2", debian.folder / "root", cwd=course.parent)
-    mine = debian.folder / "root/patina"
+    run("cp", "-R", "handout", "handout-2", debian.folder / "root", cwd=course.parent)
+    mine = debian.folder / "root/handout"
     shutil.copy2(ROOT / "grade", mine)
 
     def learner(words, status=0):
-        return debian.type(f"cd ~/patina && ./grade {words}", status=status, merged=True).stdout
+        return debian.type(f"cd ~/handout && ./grade {words}", status=status, merged=True).stdout
 
     assert "  0 of the " in learner("run 1a", status=1)
     solve(mine, "1a")
     assert re.search("1a.01 *PASS", learner("run 1a"))
     append(mine / "labs" / BOX, "// my own words")
-    assert "newer contract" in learner("update ../patina-2")
+    assert "newer contract" in learner("update ../handout-2")
     assert "my own words" in (mine / "labs" / BOX).read_text()
     assert "A better sentence." in (mine / "docs/student.md").read_text()
     assert re.search("1a.01 *PASS", learner("run 1a"))

@@ -15,19 +15,19 @@ pytestmark = pytest.mark.full
 EVENINGS = {"01": "workshop-ownership.md", "02": "workshop-concurrency.md", "03": "workshop-raft.md"}
 
 
-def the_day_before(lab):
+def preparations(lab):
     page = (ROOT / "docs" / EVENINGS[lab]).read_text()
-    return re.search(r"(?ms)^## The day before$.*?^```sh\n(.+?)^```", page)[1].splitlines()
+    return re.search(r"(?ms)^## Before the evening$.*?^```sh\n(.+?)^```", page)[1].splitlines()
 
 
 def make_guests_folder(laptop, lab):
-    laptop.type(f"rm -rf ~/evening; {the_day_before(lab)[0]}")
+    laptop.type(f"rm -rf ~/evening; {preparations(lab)[0]}")
 
 
 @pytest.mark.parametrize("lab", EVENINGS)
 def test_a_host_prepares_the_evening_and_a_guest_joins(laptop, lab):
     make_guests_folder(laptop, lab)
-    for line in the_day_before(lab)[1:]:
+    for line in preparations(lab)[1:]:
         if not line.startswith("./grade room"):
             laptop.type(line)
     copy = f"copy of {lab}"
