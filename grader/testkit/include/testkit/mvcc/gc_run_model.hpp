@@ -4,7 +4,7 @@
 // Runs the learner's collect_garbage (task 4j) with random locks, pages and faults, and checks the
 // invariants that its contract states.
 //
-// Interface: check_collector(dice) draws and checks one run of the garbage collector.
+// Interface: check_gc_run(dice) draws and checks one run of the garbage collector.
 // Thread rule: one thread.
 #pragma once
 
@@ -12,6 +12,6 @@
 
 namespace testkit::mvcc {
 
-void check_collector(Dice& dice);
+void check_gc_run(Dice& dice);
 
 }  // namespace testkit::mvcc

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-#include <testkit/mvcc/collector_model.hpp>
+#include <testkit/mvcc/gc_run_model.hpp>
 
 #include <patina/mvcc/read.hpp>
 #include <testkit/mvcc/checks.hpp>
@@ -43,9 +43,9 @@ const Reach collector_reach("4j collector", {fault_words.begin(), fault_words.en
 
 // A Service between the learner's collector and the wire. It lowers the limit of each page, and
 // checks that the collector's steps come in the right order.
-class CollectorModel final : TracedWorld, public Service {
+class GcRunModel final : TracedWorld, public Service {
  public:
-  explicit CollectorModel(Dice& dice) {
+  explicit GcRunModel(Dice& dice) {
     for (LeftLock& lock : locks_) lock = static_cast<LeftLock>(dice.below(7));
     if (dice.one_in(6)) locks_[dice.below(locks_.size())] = LeftLock::lasting;
     fault_ = static_cast<Fault>(dice.below(fault_words.size()));
@@ -231,6 +231,6 @@ class CollectorModel final : TracedWorld, public Service {
 
 }  // namespace
 
-void check_collector(Dice& dice) { CollectorModel(dice).collect(); }
+void check_gc_run(Dice& dice) { GcRunModel(dice).collect(); }
 
 }  // namespace testkit::mvcc
