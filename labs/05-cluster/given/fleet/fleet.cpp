@@ -150,7 +150,7 @@ void Fleet::follow(const Directive& directive) {
   const Instruction& given = directive.given;
   for (const RegionSeen& seen : picture().regions) {
     if (seen.region.group != given.group || seen.leader == raft::no_node) continue;
-    const auto members = rules_.members_after(given, seen.region.epoch, seen.members);
+    const auto members = next_members(given, seen);
     if (!members || seen.members.is_joint()) return;
     raft::Node& leader = machines_.at(seen.leader).replicas.at(given.group).raft();
     raft::Proposed done;

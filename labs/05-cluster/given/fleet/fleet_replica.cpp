@@ -3,8 +3,8 @@
 
 #include <patina/fleet/fleet_replica.hpp>
 
+#include <patina/cluster/make_raft.hpp>
 #include <patina/cluster/regions.hpp>
-#include <server/raftstore/make_raft.hpp>
 
 namespace patina::cluster {
 

@@ -3,7 +3,7 @@
 
 #include <server/raftstore/groups.hpp>
 
-#include <server/raftstore/make_raft.hpp>
+#include <patina/cluster/make_raft.hpp>
 
 namespace patina::cluster {
 

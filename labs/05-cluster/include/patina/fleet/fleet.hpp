@@ -23,8 +23,8 @@
 #pragma once
 
 #include <patina/base/random.hpp>
+#include <patina/cluster/picture.hpp>
 #include <patina/fleet/fleet_replica.hpp>
-#include <server/pd/replica_planner.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -71,6 +71,11 @@ class Fleet {
     raft::Message message;
   };
 
+  // These call instructions_for() and members_after() of task 5h.
+  static std::vector<Directive> default_plan(const Picture& picture, const Limits& limits);
+  static std::optional<raft::Configuration> next_members(const Instruction& given,
+                                                         const RegionSeen& seen);
+
   // Of each region the one that leads; if two believe it, the later one. Otherwise any that is up.
   std::map<GroupId, const FleetReplica*> best_replicas() const;
 
@@ -84,8 +89,7 @@ class Fleet {
   void clean_up();
 
   Limits limits_;
-  cluster::Planner rules_ = replica_planner();
-  Planner planner_ = rules_.plan;
+  Planner planner_ = default_plan;
   base::Random random_;
   Time now_{0};
   std::map<NodeId, Machine> machines_;

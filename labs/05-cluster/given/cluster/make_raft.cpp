@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-#include <server/raftstore/make_raft.hpp>
+#include <patina/cluster/make_raft.hpp>
 
 #include <patina/raft/raft.hpp>
 
