@@ -10,11 +10,19 @@ from collections.abc import Mapping
 from pathlib import Path
 
 
+def twin_of(stage: Mapping[str, str]) -> dict[str, str]:
+    """Returns the fields of the stage's longer twin: the stage's own, each replaced by its all_ field if it has one."""
+    inherited = {field: text for field, text in stage.items() if field != "seconds" and not field.startswith("all_")}
+    inherited["command"] = stage["command"].replace("$short ", "$pytest ")
+    return inherited | {field.removeprefix("all_"): text for field, text in stage.items() if field.startswith("all_")}
+
+
 def read_stages(root: Path) -> dict[str, dict[str, str]]:
     """Maps the name of each stage of ./test to its fields. Raises an error if a stage is declared twice."""
     table = configparser.ConfigParser(interpolation=None)
     table.read_string("".join(file.read_text("utf-8") for file in sorted(root.glob("grader/tests/stages/table/*.ini"))))
-    return {name: dict(table[name]) for name in table.sections()}
+    stages = {name: dict(table[name]) for name in table.sections() if not name.startswith("twins ")}
+    return stages | {f"{name}-all": twin_of(stage) for name, stage in stages.items() if "all_runs" in stage}
 
 
 def planted(root: Path, fault: Mapping[str, str]) -> dict[Path, str]:

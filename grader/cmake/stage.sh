@@ -47,7 +47,7 @@ for other in ${PATINA_RESUMED_STAGES-}; do
   ! patina_has_passed "$other" || sed -n 's/^ok    //p' "$patina_records/$other.log" >>"$PATINA_PASSED"
 done
 sort -u -o "$PATINA_PASSED" "$PATINA_PASSED"
-unset PATINA_FINGERPRINT PATINA_RESUMED_STAGES
+unset PATINA_FINGERPRINT PATINA_RESUMED_STAGES PATINA_RECORDS
 
 { "$@" 2>&1 && echo 0 >"$record.status" || echo $? >"$record.status"; } | tee "$record.log"
 read -r status <"$record.status"

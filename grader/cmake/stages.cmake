@@ -18,7 +18,7 @@ function(stage name runs is_alone)
   endif()
   set(stages ${stages} ${name} PARENT_SCOPE)
   set(seconds 3600)
-  if(runs MATCHES "^(release|full|named)$")
+  if(runs MATCHES "^(release|full)$")
     set(seconds 21600)  # some stages take hours on two cores
   endif()
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} SKIP_RETURN_CODE 77 COST ${cost}

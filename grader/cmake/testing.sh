@@ -15,10 +15,11 @@
 #   patina_tell_skips STAGE...      prints the checks that these stages skipped when they last ran
 #
 # Invariant: build/stages/NAME.log is the last output of a stage, and build/stages/NAME.passed holds the
-# fingerprint of the course on which it passed.
+# fingerprint of the course on which it passed. A stage that runs other stages sets PATINA_RECORDS to another folder,
+# so that their records are not overwritten.
 
 export PATINA_LANG=en  # tests read English sentences, whatever the locale
-patina_records=$PATINA_ROOT/build/stages
+patina_records=${PATINA_RECORDS:-$PATINA_ROOT/build/stages}
 
 patina_stage_table() { sh "$PATINA_ROOT/grader/cmake/stage_table.sh" "$@"; }
 

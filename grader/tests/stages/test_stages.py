@@ -20,7 +20,7 @@ STAGES = "".join(f"[{name}]\nruns = {runs}\nalone = yes\ncommand = {command}\n" 
     ("late", "ci", """sh -c "ls build/fixed && echo 'ok    late'"\npackages = its-package unlisted-package"""),
     ("proof", "release", """sh -c "cp build/stages/proof.passed-tests build/left-out && echo 'ok    proof'\""""),
     ("soak", "full", """sh -c "echo 'ok    soak'\""""),
-    ("no-match", "named", '"$GRADER_TESTS" "[no-such-tag]"')])
+    ("no-match", "never", '"$GRADER_TESTS" "[no-such-tag]"')])
 PROJECT = """
 cmake_minimum_required(VERSION 3.22)
 project(small NONE)
@@ -113,6 +113,25 @@ def test_each_command_adds_only_its_own_stages(course, type_line):
     assert (course / "build/left-out").read_text() == "late\none\n"
     assert passed_stages(type_line("./test --full")) == ["soak"]
     assert passed_stages(type_line("./test")) == ["checks"]
+
+
+def test_a_twin_inherits_from_its_stage_and_starts_at_its_tiers_place(course, run):
+    (course / TABLE).write_text(
+        "[a]\nruns = ci\ncommand = $short a\nseconds = 1\npackages = p\nall_runs = full\n"
+        "[b]\nruns = ci\ncommand = b\npackages = p\nall_runs = release\nall_seconds = 9\nall_packages = q\n"
+        "[twins release]\n[c]\nruns = release\ncommand = c\n[twins full]\n")
+    printed = run("sh", course / "grader/cmake/stage_table.sh", "runs", "command", "seconds", "packages").stdout
+    assert printed.replace("\t", ",").splitlines() == [
+        "a,ci,$short a,1,p", "b,ci,b,,p", "b-all,release,b,9,q", "c,release,c,,", "a-all,full,$pytest a,,p"]
+
+
+def test_a_stage_can_run_another_without_losing_the_others_record(course, type_line):
+    (course / "build/fixed").touch()
+    edit(course / TABLE, "echo 'ok    soak'",
+         "rm build/fixed; ! PATINA_RECORDS=$PWD/build/inner ./test --stage late && echo 'ok    soak'")
+    type_line("./test --full")
+    assert "build/fixed" in (course / "build/inner/late.log").read_text()
+    assert passed_stages(type_line("./test --full")) == []
 
 
 def test_a_stage_during_which_a_file_was_edited_does_not_count(course, type_line):

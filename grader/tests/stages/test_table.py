@@ -20,15 +20,20 @@ SELECTIONS = [PYTEST[words[0]] + words[1:] for words in COMMANDS if words[0] in 
 def test_each_stage_has_the_fields_that_it_needs_and_no_others():
     for name, stage in STAGES.items():
         runs = set(stage["runs"].split())
-        assert set(stage) <= FIELDS and stage.get("alone", "yes") == "yes", name
-        assert runs <= {"quick", "default", "ci", "release", "full", "named"}, name
-        assert runs & {"full", "named"} or stage.get("seconds", "").isdigit(), f"{name} needs its seconds"
+        twin_fields = {f"all_{field}" for field in FIELDS if "all_runs" in stage}
+        assert set(stage) <= FIELDS | twin_fields and stage.get("alone", "yes") == "yes", name
+        assert runs - {"quick"} in ({"default"}, {"ci"}, {"release"}, {"full"}), f"{name} needs one tier"
+        assert "full" in runs or stage.get("seconds", "").isdigit(), f"{name} needs its seconds"
 
 
 def test_the_start_scripts_read_the_same_table(run):
-    printed = run("sh", ROOT / "grader/cmake/stage_table.sh", "command", "seconds").stdout
-    assert printed.splitlines() == [f"{name}\t{stage['command']}\t{stage.get('seconds', '')}"
-                                    for name, stage in STAGES.items()]
+    printed = run("sh", ROOT / "grader/cmake/stage_table.sh", *FIELDS).stdout
+    rows = ["\t".join([name, *(stage.get(field, "") for field in FIELDS)]) for name, stage in STAGES.items()]
+    assert sorted(printed.splitlines()) == sorted(rows)
+
+
+def test_the_learners_commands_are_tested_before_each_release():
+    assert STAGES["next"]["runs"] == "release" and STAGES["next"]["command"].startswith("$pytest commands ")
 
 
 def test_every_listed_package_is_needed_by_a_stage():
