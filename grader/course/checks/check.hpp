@@ -18,7 +18,7 @@
 //   check_words             plain words in pages, messages, titles and comments (words.txt), and
 //                           the pages that comments name
 //   check_awaits            temporaries in co_await expressions that GCC 12 destroys twice
-//   check_rooms             the includes of the grader and the server against their tables
+//   check_rooms             includes against the tables of the grader, testkit and server
 //   check_translations      translations against their English sources and placeholders
 //
 // A finding names a place ("file", "file:line" or an id) and says what to do. Checks read files and

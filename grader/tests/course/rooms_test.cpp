@@ -113,9 +113,35 @@ TEST_CASE("The server keeps to a table of its own, which does not bind its tests
   for (const std::string header : {"<server/node/node.hpp>", "\"../node/node.hpp\"",
                                    "<testkit/sim.hpp>", "<patina/fleet/fleet.hpp>"})
     CHECK_THAT(with_include("pd/x.cpp", header), StartsWith(server + "pd/x.cpp:1: includes "));
+  CHECK(with_include("../given/fleet/x.cpp", "<patina/fleet/fleet.hpp>").empty());
+  CHECK(with_include("../bench/x.cpp", "<server/pd/map.hpp>").empty());
+  for (const std::string file : {"../given/fleet/x.cpp", "../include/patina/x.hpp"})
+    CHECK_THAT(with_include(file, "<server/pd/map.hpp>"), Contains("cycle (pd -> given)"));
 }
 
-TEST_CASE("This course's grader and server keep to their tables") {
+TEST_CASE("A module of the testkit has its sources, its public headers and those that it names") {
+  const auto with_include = [](const std::string& file, const std::string& header) {
+    const Rooms rooms;
+    rooms.folder.write("grader/testkit/README.md",
+                       "| Module | Its job | May know |\n|---|---|---|\n"
+                       "| `sim/` | with `<testkit/sim.hpp>` | |\n| `raft/` | judges | sim |\n");
+    rooms.folder.write("grader/testkit/sim/kernel.hpp", "#include <testkit/check.hpp>\n");
+    rooms.folder.write("grader/testkit/include/testkit/raft/a.hpp", "#include <testkit/sim.hpp>\n");
+    rooms.folder.write("grader/testkit/" + file, "#include " + header + "\n");
+    return rooms.findings();
+  };
+  CHECK(with_include("include/testkit/sim.hpp", "<testkit/sim/run.hpp>").empty());
+  CHECK(with_include("tests/x.cpp", "<testkit/raft/a.hpp>").empty());
+  CHECK_THAT(with_include("include/testkit/new/x.hpp", "<string>"), Contains("is in no module"));
+  for (const std::string file :
+       {"sim/x.cpp", "include/testkit/sim/x.hpp", "include/testkit/sim.hpp"})
+    CHECK_THAT(with_include(file, "<testkit/raft/a.hpp>"), Contains("cycle (raft -> sim)"));
+  for (const std::string file : {"check.cpp", "include/testkit/check.hpp"})
+    CHECK_THAT(with_include(file, "<testkit/sim.hpp>"), Contains("cycle (sim -> core)"));
+  CHECK_THAT(with_include("check.cpp", "\"sim/kernel.hpp\""), Contains("cycle (sim -> core)"));
+}
+
+TEST_CASE("This course's grader, testkit and server keep to their tables") {
   const CourseFixture loads_the_catalogue;
   CheckReport report;
   check_rooms(load_course(PATINA_ROOT), report);

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""The READMEs of the grader and of the server name all their folders, and refer only to files and anchors that exist.
+"""The READMEs of the grader, the testkit and the server name all their folders, and refer only to files and anchors
+that exist.
 """
 
 import re
@@ -9,7 +10,7 @@ import re
 import pytest
 from course_files import ROOT
 
-pytestmark = pytest.mark.parametrize("folder", ["grader", "labs/05-cluster/server"])
+pytestmark = pytest.mark.parametrize("folder", ["grader", "grader/testkit", "labs/05-cluster/server"])
 
 
 def anchors_of(page):
