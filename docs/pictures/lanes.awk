@@ -19,7 +19,7 @@ function arrow(class, from_x, from_y, to_x, to_y) {
 
 BEGIN { y = 62 }
 NR == 1 { title = $1 " " $2 }
-/^rule: / { rule = $0; sub(/\. .*/, ".", rule) }
+/^(rule|broke): / { rule = $0; sub(/\. .*/, ".", rule) }
 /It failed here: / { failure = $0; sub(/.*: /, "", failure) }
 
 /^(>>)? +[0-9]+\. / {

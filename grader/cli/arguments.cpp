@@ -2,10 +2,10 @@
 // Copyright The Patina Authors
 
 #include <grader/cli/arguments.hpp>
+#include <grader/cli/help_formatter.hpp>
 #include <grader/cli/typed_words.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/manifest.hpp>
-#include <grader/report/terminal/layout.hpp>
 
 #include <CLI/CLI.hpp>
 
@@ -98,34 +98,20 @@ std::string operand_shown(const CLI::App& verb, std::size_t index) {
   return "";
 }
 
-// grader/cmake/help.sh prints the same columns.
-std::string grouped_verbs(const CLI::App& app) {
-  constexpr std::size_t name_columns = 16;
-  constexpr std::size_t about_columns = 63;
-  std::string text;
-  std::string group;
-  for (const CLI::App* verb : app.get_subcommands({})) {
-    if (verb->get_group() != group) text += "\n" + verb->get_group() + ":\n";
-    group = verb->get_group();
-    std::string name = "  " + verb->get_name();
-    for (const std::string& line : wrap(verb->get_description(), about_columns))
-      text += pad(std::exchange(name, ""), name_columns) + line + "\n";
-  }
-  return text;
+// CLI11 would call an operand by its internal name: "what is required".
+std::string complaint_about(const CLI::ParseError& error, const CLI::App& verb,
+                            const ExpectedWord& next) {
+  if (error.get_name() == "ArgumentMismatch" && next.value.starts_with("--"))
+    return say("usage.no-value", next.value);
+  for (const CLI::Option* option : verb.get_options())
+    if (error.get_name() == "RequiredError" && option->get_required() && option->count() == 0)
+      return say("usage.no-operand", verb.get_name(), option->get_option_text(),
+                 option->get_description()) +
+             (verb.get_footer().empty() ? "" : "\n" + verb.get_footer());
+  std::string complaint = error.what();
+  std::erase(complaint, literal_mark);
+  return complaint;
 }
-
-// Newer versions of CLI11 reflow a footer as one paragraph. Ours are examples in columns.
-class VerbatimFooter : public CLI::Formatter {
- public:
-  std::string make_footer(const CLI::App* /*app*/) const override { return ""; }
-  std::string make_help(const CLI::App* app, std::string name,
-                        CLI::AppFormatMode mode) const override {
-    if (app->get_parent() == nullptr)
-      return app->get_description() + "\n" + say("main.usage") + "\n" + grouped_verbs(*app) +
-             make_groups(app, mode) + "\n" + app->get_footer() + "\n";
-    return Formatter::make_help(app, std::move(name), mode) + Formatter::make_footer(app);
-  }
-};
 
 }  // namespace
 
@@ -202,7 +188,7 @@ Verb& Verb::action(std::function<void()> run) {
 Arguments::Arguments(const std::string& program, const std::string& about,
                      const std::string& footer)
     : app_(std::make_unique<CLI::App>(about, program)) {
-  app_->formatter(std::make_shared<VerbatimFooter>());
+  app_->formatter(std::make_shared<HelpFormatter>(false));
   app_->require_subcommand(0, 1);
   app_->set_version_flag("--version", "Patina " PATINA_VERSION);
   app_->fallthrough();
@@ -268,6 +254,10 @@ bool Arguments::parse(int count, char** words) {
   std::string named = read.verb;
   if (named == "help") {
     named = read.operands.empty() ? "" : read.operands.front();
+    if (named == all_commands) {
+      app_->formatter(std::make_shared<HelpFormatter>(true));
+      named.clear();
+    }
     typed = {"--help"};
     if (!named.empty()) typed.insert(typed.begin(), named);
   }
@@ -284,9 +274,8 @@ bool Arguments::parse(int count, char** words) {
     app_->exit(success);
     return false;
   } catch (const CLI::ParseError& error) {
-    std::string complaint = error.what();
-    std::erase(complaint, literal_mark);
-    throw UsageError(say("main.bad-arguments", complaint, advice));
+    throw UsageError(
+        say("main.bad-arguments", complaint_about(error, verb_named(*app_, named), read), advice));
   }
 }
 

@@ -14,7 +14,8 @@
 //   verb.example(text), verb.action(f)       f runs inside parse()
 //   arguments.parse(count, words)            true if a verb ran or nothing was asked for; false if
 //                                            help was printed. Bad words are a UsageError.
-//                                            `help run` is read as `run --help`.
+//                                            `help run` is read as `run --help`, and `help all`
+//                                            lists the commands that --help leaves out too.
 //   arguments.expected(words)                what may stand in the place of the last word
 //
 // Invariant: operands and values arrive exactly as typed, and "--" ends the options.
@@ -32,6 +33,8 @@ class App;
 }
 
 namespace grader {
+
+inline constexpr const char* all_commands = "all";  // as in `help all`
 
 // A handle: cheap to copy, alive as long as its Arguments.
 class Verb {

@@ -20,8 +20,8 @@ namespace {
 // What this very program says of itself: the pages are held against that.
 std::string help_of(const std::string& verb) {
   std::vector<std::string> words = {std::filesystem::read_symlink("/proc/self/exe").string()};
-  if (!verb.empty()) words.push_back(verb);
-  words.push_back("--help");
+  words.push_back(verb.empty() ? "help" : verb);
+  words.emplace_back(verb.empty() ? all_commands : "--help");
   return os::run_process({words, {}, {}, {}}).output;
 }
 

@@ -33,7 +33,7 @@ void add_help(Arguments& arguments, Context& /*context*/) {
   arguments.verb("help", say("help.about"));
 }
 
-// grader/cmake/help.sh reads these lines.
+// grader/cmake/help.sh reads these lines. The first two groups have to fit one screen.
 void add_verbs(Arguments& arguments, Context& context) {
   arguments.group(say("help.daily"));
   add_watch(arguments, context);
@@ -41,27 +41,27 @@ void add_verbs(Arguments& arguments, Context& context) {
   add_next(arguments, context);
   add_hint(arguments, context);
   add_list(arguments, context);
-  add_help(arguments, context);
+  add_submit(arguments, context);
 
   arguments.group(say("help.stuck"));
   add_explain(arguments, context);
   add_show(arguments, context);
-  add_step(arguments, context);
   add_debug(arguments, context);
-  add_replay(arguments, context);
   add_solution(arguments, context);
   add_reset(arguments, context);
   add_doctor(arguments, context);
 
   arguments.group(say("help.more"));
+  add_step(arguments, context);
+  add_replay(arguments, context);
   add_demo(arguments, context);
   add_play(arguments, context);
   add_drill(arguments, context);
   add_lint(arguments, context);
   add_bench(arguments, context);
-  add_submit(arguments, context);
   add_update(arguments, context);
   add_clean(arguments, context);
+  add_help(arguments, context);
 
   arguments.group(say("help.meetup"));
   add_join(arguments, context);
@@ -88,6 +88,10 @@ void refuse_unknown_verb(const Arguments& arguments, Context& context,
   const auto verb = typed.begin() + static_cast<std::ptrdiff_t>(read.verb_index);
   const auto words = is_help ? read.operands : std::vector<std::string>(verb, typed.end() - 1);
   if (words.empty() || std::ranges::count(arguments.verbs(), words.front()) > 0) return;
+  if (is_help && words.front() == all_commands) return;
+  if (has(" undo restore revert ", " " + words.front() + " "))
+    throw UsageError(
+        say("main.bad-arguments", say("usage.no-verb", words.front()), say("usage.no-undo")));
   std::string command = suggested_command(context.course(), arguments.verbs(), words);
   if (const auto ids = ids_meant(context.course(), words.front()); is_help && !ids.empty())
     command = (context.course().lab(ids[0]) ? "./grade list " : "./grade explain ") + ids[0];

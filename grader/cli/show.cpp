@@ -18,10 +18,12 @@
 #include <grader/report/formats/report.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/step_command.hpp>
+#include <grader/report/terminal/focus.hpp>
 #include <grader/report/translated.hpp>
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 
@@ -47,11 +49,29 @@ const Test& runnable_test(const Course& course, const std::string& id, Tree tree
   const Test* const test = course.test(id);
   if (test == nullptr) {
     const auto tests = select(course, {id}, false);  // an unknown word ends here
-    throw UsageError(say("show.one-test", id, tests.front()->id));
+    throw UsageError(say("show.one-test", id, tests.front()->task));
   }
   if (test->is_hidden && tree == Tree::labs)
     throw UsageError(say("show.hidden", id, test->sibling));
   return *test;
+}
+
+// The failing public test to draw for a task. Simulated and explored tests have the best drawings,
+// so only those run if the task has any.
+std::string failing_test_of(Context& context, const Task& task, Request request) {
+  const Course& course = context.course();
+  request.tests = select(course, {task.id}, true);
+  const auto is_plain = [](const Test* test) {
+    return test->flavour != Flavour::sim && test->flavour != Flavour::explore;
+  };
+  if (!std::ranges::all_of(request.tests, is_plain)) std::erase_if(request.tests, is_plain);
+  request.keep_capsules = false;
+  os::become_subreaper();
+  const RunResult run = judge(course, request, progress_line(context));
+  clear_progress();
+  if (const TestResult* const failure = most_direct_failure(run)) return failure->id;
+  if (const auto open = open_tests(run); !open.empty()) return open.front()->id;  // a stub
+  throw UsageError(say("show.none-fails", task.id, request.tests.front()->id));
 }
 
 std::string state_of(const TestResult& test) {
@@ -114,6 +134,8 @@ void show(Context& context, ShowOptions& options) {
   const std::filesystem::path file = options.what;
   const bool is_file =
       course.test(options.what) == nullptr && std::filesystem::is_regular_file(file);
+  if (const Task* const task = course.task(options.what); task != nullptr && !is_file)
+    options.what = failing_test_of(context, *task, options.request);
   auto run = is_file ? open_capsule(context, options) : judge_test(context, options);
   if (!run) return;
   Capsule& capsule = run->capsule;

@@ -21,7 +21,7 @@ constexpr std::pair<const char*, const char*> verb_synonyms[] = {
     {"hint", " tip clue stuck "},
     {"solution", " answer solve "},
     {"explain", " why info read open doc docs "},
-    {"reset", " undo restore revert restart "},
+    {"reset", " restart "},
     {"update", " upgrade pull "},
     {"submit", " handin hand-in turnin upload "},
     {"doctor", " setup install init "},

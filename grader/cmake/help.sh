@@ -5,7 +5,7 @@
 # the message catalogue. Part of bootstrap.sh.
 #
 # Interface:
-#   patina_help                    prints the help text on stdout
+#   patina_help [all]              prints the help text on stdout; without "all", only two groups of commands
 #   patina_verbs                   prints the commands, one per line
 #   patina_name_first_page [TASK]  before the first build, suggests a page to read while waiting
 
@@ -35,8 +35,11 @@ patina_help() {
   patina_help_text main.usage
   width=64
   [ "${PATINA_LANG-}" != zh ] || width=999  # do not wrap Chinese: fold would cut a multibyte character
+  groups=0
   patina_groups_and_verbs |
     while read -r name; do
+      case $name in *.*) groups=$((groups + 1)) ;; esac
+      [ "$groups" -le 2 ] || [ "${1-}" = all ] || continue
       case $name in
         *.*) printf '\n%s:\n' "$(patina_help_text "$name")" ;;
         *)
@@ -46,6 +49,7 @@ patina_help() {
     done
   printf '\n'
   patina_help_text main.footer
+  [ "${1-}" = all ] || patina_help_text main.more
 }
 
 # Suggests the page of the given task, or of the first task. In a handout the default is README.md, because only that

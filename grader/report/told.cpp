@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/report/broken_rule.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/told.hpp>
 
@@ -129,6 +130,7 @@ void redact(Failure& failure, const std::string& sentence, std::vector<Step> ste
   told.sentence = sentence;
   told.steps = std::move(steps);
   told.failing_step = failure.failing_step;
+  told.is_assertion = failure.is_assertion;
   const bool has_values = failure.actual != "false" && failure.actual != "true";
   if (has_values) {  // alone, a truth value says nothing
     told.expected = without_hidden_places(failure.expected);
@@ -172,6 +174,12 @@ void withhold(TestResult& test) {
   test.failure.reset();
 }
 
+void settle_rule(TestResult& test) {
+  if (test.verdict != Verdict::wrong) return;
+  test.broken_rule = rule_that_broke(test);
+  if (test.failure && is_failed_assertion(test.message)) test.failure->is_assertion = true;
+}
+
 }  // namespace
 
 RunResult told(const RunResult& run) {
@@ -181,6 +189,7 @@ RunResult told(const RunResult& run) {
     for (std::string& file : lab.added_files) clean_line(file);
     for (TaskResult& task : lab.tasks) {
       for (TestResult& test : task.tests) {
+        settle_rule(test);
         const bool is_hidden = test.visibility == Visibility::hidden && run.tree != "solutions";
         if (is_hidden) redact(test);
         if (is_hidden && run.mode == "judge") withhold(test);

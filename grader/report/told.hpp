@@ -8,6 +8,8 @@
 // that failed and the place in the learner's own files. Their titles, their code and where it
 // stands stay hidden, in every format. In judge mode a hidden test tells its verdict and its rule,
 // and no value, step, place or time: whoever hands in often could put the case together from these.
+// Of a WRONG test, `broken_rule` is the rule that is known to have broken, which may be the test's
+// own, and is empty if none is known (broken_rule.hpp).
 // A run of the solutions is told in full: its readers are the authors.
 // Thread rule: pure.
 #pragma once

@@ -10,6 +10,7 @@ std::string own_line(unsigned line, std::source_location where) {
 }
 
 std::string blame_in(const Death& death) {
+  if (death.asserted() && death.line == 0) return "an assertion that blames no line";
   return death.asserted() ? detail::file_and_line(death.file, death.line) : death.describe();
 }
 

@@ -119,13 +119,6 @@ int Child::stop() {
   return status;
 }
 
-// The texts below come from the assertions in labs/03-raft/include/patina/raft/invariants.hpp.
-std::string rule_of_assertion(const std::string& sentence) {
-  if (has(sentence, "a vote is given once in a term")) return "raft.one-vote";
-  if (has(sentence, "a leader only appends to its log")) return "raft.leader-append-only";
-  return has(sentence, " never falls") ? "raft.monotonic" : "";
-}
-
 std::string built_app(const std::filesystem::path& root, const std::string& name,
                       const std::string& tree) {
   os::Command command;

@@ -11,8 +11,6 @@
 //   child.ask(line)                    returns the answer, or nothing if the program has ended or
 //                                      runs or sleeps for five seconds without answering
 //   child.fate()                       after a failed ask(), a sentence that says what happened
-//   rule_of_assertion(sentence)        the id of the rule that a node's failed assertion checks, or
-//                                      ""
 //   built_app(root, name, tree)        builds a program of lab 03 as ./grade play does, and returns
 //                                      its path
 // Thread rule: one thread.
@@ -41,8 +39,6 @@ class Child {
   int process_ = -1, socket_ = -1;
   std::string input_, fate_;
 };
-
-std::string rule_of_assertion(const std::string& sentence);
 
 std::string built_app(const std::filesystem::path& root, const std::string& name,
                       const std::string& tree);

@@ -7,6 +7,7 @@
 #include <grader/course/catalogue.hpp>
 #include <grader/course/translation.hpp>
 #include <grader/gradebook/outbox.hpp>
+#include <grader/report/broken_rule.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/workshop/child.hpp>
 #include <grader/workshop/commands.hpp>
@@ -70,7 +71,7 @@ class GuestNode {
     const std::optional<std::string> answer = process_->ask(line);
     const Json report = answer ? parse_object(*answer) : Json{{"error", process_->fate()}};
     if (report.contains("error"))
-      return stop(text_in(report, "error"), rule_of_assertion(text_in(report, "error")));
+      return stop(text_in(report, "error"), rule_stated_in(text_in(report, "error")));
     tell(say("workshop.node-state", number_in(report, "id", 1, 7), text_in(report, "role"),
              number_in(report, "term", 0, INT64_MAX)));
     reports_.push_back(report);

@@ -8,6 +8,7 @@
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/course/translation.hpp>
+#include <grader/report/broken_rule.hpp>
 #include <grader/report/capsules/capsule.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/workshop/child.hpp>
@@ -124,7 +125,7 @@ class LiveRun {
     if (!is_broken()) return;
     Json& broken = view_["broken"];
     if (text_in(broken, "rule").empty())
-      broken["rule"] = rule_of_assertion(text_in(broken, "sentence"));
+      broken["rule"] = rule_stated_in(text_in(broken, "sentence"));
     if (const Rule* const rule = course_.rule(text_in(broken, "rule")))
       broken["says"] = translated(rule->sentence);
   }

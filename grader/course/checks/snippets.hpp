@@ -7,7 +7,7 @@
 // Interface:
 //   check_snippets(course)            code, links and paths of every page
 //   check_commands(course, help)      every `./grade ...`; help("run") is what that verb's --help
-//                                     prints, and help("") is what ./grade --help does
+//                                     prints, and help("") is what ./grade help all does
 //   check_page_snippets, ..._commands  the same of one page
 //
 // A path in backticks is followed if it begins in docs/, grader/, labs/ or solutions/. It may have

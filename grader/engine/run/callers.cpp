@@ -6,6 +6,7 @@
 #include <grader/engine/os/os.hpp>
 #include <grader/engine/run/callers.hpp>
 #include <grader/engine/run/object_names.hpp>
+#include <grader/engine/run/self_deadlock.hpp>
 #include <grader/report/diagnostics/stack_frames.hpp>
 #include <grader/report/diagnostics/stacks.hpp>
 #include <grader/report/told.hpp>
@@ -118,12 +119,13 @@ bool is_in_earlier_task(const ThreadEvent& event, const std::vector<std::string>
   return has(event.file, "/src/") && !is_task_file(event.file, task_files);
 }
 
-// A lock of an earlier task is told by what this task calls it, and at the line of that call.
+// A given lock, or one of an earlier task, gets the name that this task has for it, and the line of
+// this task that calls it.
 void name_locks(Story& story, const Frames& frames, const fs::path& root,
                 const std::vector<std::string>& task_files) {
   std::map<std::string, bool> is_lock;  // by object; its first event decides
   for (ThreadEvent& event : story.threads) {
-    if (!is_in_earlier_task(event, task_files)) continue;
+    if (!is_in_earlier_task(event, task_files) && !is_given_header(event.file)) continue;
     std::vector<OwnPlace> places;  // in this task's files, the innermost first
     const std::string stack = tidy_stacks(stack_of(event.callers, frames), root);
     for (const StackFrame& frame : course_frames(stack))
@@ -168,6 +170,7 @@ void name_callers(Story& story, const fs::path& program, const fs::path& root,
     const auto own = own_place(tidy_stacks(stack_of(event.callers, frames), root));
     if (own && is_learners_file(own->file)) move_event(event, *own, story);
   }
+  explain_self_deadlock(story);
 }
 
 }  // namespace grader

@@ -84,12 +84,20 @@ std::string object_name_in(const std::string& line, const std::string& operation
   return calls.empty() ? "" : name_before(calls, line);
 }
 
+bool is_given_header(const std::string& file) {
+  return file.starts_with("labs/") && has(file, "/include/");
+}
+
 void name_objects(Story& story, const fs::path& root) {
   Lines lines(root);
   for (std::size_t i = 0; i < story.threads.size(); ++i) {
     const ThreadEvent event = story.threads[i];
     if (event.object.empty() || story.object_names.contains(event.object)) continue;
-    give_name(story, event.object, object_name_in(lines.at(event.file, event.line), event.name));
+    std::string name = object_name_in(lines.at(event.file, event.line), event.name);
+    // The step will show the learner's line, where nothing has this name.
+    if (!name.empty() && is_given_header(event.file))
+      name += " of " + fs::path(event.file).filename().string();
+    give_name(story, event.object, name);
   }
 }
 
@@ -98,6 +106,8 @@ bool name_lock(Story& story, const std::string& object, const std::vector<OwnPla
   Lines lines(root);
   const std::string line = lines.at(places.front().file, places.front().line);
   std::string name = name_before(R"((?:try_)?lock|wait\w*|notify_\w+)", line);
+  static const Pattern guard(R"((?:lock_guard|unique_lock|scoped_lock)\S* \w+[({](\w+)[)}])");
+  if (const auto guards = guard.all(line); guards.size() == 1) name = guards.front()[1];
   if (name.empty()) return false;
   if (!name.ends_with('_') && places.size() > 1) {
     static const Pattern member_argument(R"([(,] *(\w+_) *[,)])");

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/report/broken_rule.hpp>
 #include <grader/report/capsules/capsule.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/told.hpp>
@@ -50,7 +51,7 @@ CapsuleEvent event_of(const ThreadEvent& operation, const std::string& found) {
   return event;
 }
 
-CapsuleEvent event_of(const Moment& moment, const std::string& found) {
+CapsuleEvent event_of(const Moment& moment) {
   CapsuleEvent event;
   event.step = moment.step;
   event.kind = one_line(moment.kind);
@@ -64,7 +65,7 @@ CapsuleEvent event_of(const Moment& moment, const std::string& found) {
   event.cuts = one_line(moment.cuts);
   event.is_decided = moment.is_decided;
   event.is_new_state = moment.is_new_state;
-  if (moment.is_broken) event.broken = found.empty() ? "?" : one_line(found);
+  if (moment.is_broken) event.broken = unknown_rule;  // until settle_broken_rule
   return event;
 }
 
@@ -90,8 +91,7 @@ bool is_story(const CapsuleEvent& event) { return event.kind != "step" && event.
 std::vector<CapsuleEvent> merge(const TestResult& result) {
   std::vector<CapsuleEvent> events;
   if (!result.moments.empty()) {
-    const std::string& rule = result.broken_rule.empty() ? result.rule : result.broken_rule;
-    for (const Moment& moment : result.moments) events.push_back(event_of(moment, rule));
+    for (const Moment& moment : result.moments) events.push_back(event_of(moment));
     return events;
   }
   if (!result.threads.empty()) {
@@ -146,7 +146,22 @@ Capsule make_capsule(const TestResult& result, const CapsuleOrigin& origin) {
   mark_parts(capsule.events);
   const int last_step = capsule.events.empty() ? 0 : capsule.events.back().step;
   if (is_red(result.verdict)) capsule.events.push_back(event_of(result, last_step));
+  settle_broken_rule(capsule);
   return capsule;
+}
+
+void settle_broken_rule(Capsule& capsule) {
+  TestResult test;
+  test.verdict = verdict_of(capsule.verdict).value_or(Verdict::pass);
+  test.message = capsule.message;
+  test.rule = capsule.rule;
+  test.broken_rule = capsule.broken_rule;
+  if (const CapsuleEvent* const failure = failure_of(capsule))
+    test.failure.emplace().expression = failure->expression;
+  capsule.broken_rule = rule_that_broke(test);
+  for (CapsuleEvent& event : capsule.events)
+    if (event.at_us >= 0 && !event.broken.empty())
+      event.broken = capsule.broken_rule.empty() ? unknown_rule : capsule.broken_rule;
 }
 
 void mark_parts(std::vector<CapsuleEvent>& events) {

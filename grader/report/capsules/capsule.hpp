@@ -10,6 +10,7 @@
 //   read_capsule(text)             back again; fields and events that it doesn't know are skipped,
 //                                  what can't be a capsule is a UsageError
 //   mark_parts(events)             which ones broke a rule with others (make and read call it)
+//   settle_broken_rule(capsule)    which rule broke, if that is known (make and read call it)
 //   place_failure(events)          for readers: the failure stands behind its step, not at the end
 //   compare(before, after)         where two runs of a test part
 //
@@ -57,6 +58,9 @@ struct CapsuleEvent {
   friend bool operator==(const CapsuleEvent&, const CapsuleEvent&) = default;
 };
 
+// In CapsuleEvent::broken: the event is part of a failure that is not known to break a rule.
+inline constexpr const char* unknown_rule = "?";
+
 // Of a run of ./grade play 03 live. Its choices are the script of what the spectator did.
 inline constexpr const char* live_capsule_test = "03-live";
 
@@ -69,7 +73,7 @@ struct Capsule {
   std::string sanitize = "none";
   std::string code_sha;
   std::string rule;
-  std::string broken_rule;  // where it is another one
+  std::string broken_rule;  // empty if it is not known
   std::string title;
   std::string verdict = "PASS";
   std::string message;
@@ -94,6 +98,8 @@ Capsule read_capsule(std::string_view text);
 
 // Sets `is_part` of those events of a simulated run that broke a rule before the test found it out.
 void mark_parts(std::vector<CapsuleEvent>& events);
+// An older capsule names the test's own rule also if another rule broke, or if none is known.
+void settle_broken_rule(Capsule& capsule);
 void place_failure(std::vector<CapsuleEvent>& events);
 
 // The failure that a capsule tells of; null if it tells of none.

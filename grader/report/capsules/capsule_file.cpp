@@ -77,7 +77,7 @@ std::string header_of(const Capsule& capsule) {
       .add("title", capsule.title)
       .add("verdict", capsule.verdict)
       .add("message", capsule.message)
-      .add_text("broken_rule", capsule.broken_rule)
+      .add_text("broken_rule", capsule.broken_rule == capsule.rule ? "" : capsule.broken_rule)
       .end();
 }
 
@@ -187,6 +187,7 @@ Capsule read_capsule(std::string_view text) {
   }
   if (capsule.test.empty()) throw UsageError(say("capsule.bad-header"));
   mark_parts(capsule.events);
+  settle_broken_rule(capsule);
   return capsule;
 }
 

@@ -172,6 +172,7 @@ Drawing draw(const Capsule& capsule, const DrawingLimits& limits) {
 
 std::string broke_words(const CapsuleEvent& event) {
   if (event.broken.empty()) return "";
+  if (event.broken == unknown_rule) return ". " + say("show.led-to-failure");
   return ". " + say(event.is_part ? "show.broke-with-others" : "show.broke", event.broken);
 }
 

@@ -3,7 +3,7 @@
 
 #include <grader/course/catalogue.hpp>
 #include <grader/course/text.hpp>
-#include <grader/course/translation.hpp>
+#include <grader/report/broken_rule.hpp>
 #include <grader/report/drawings/drawing.hpp>
 #include <grader/report/drawings/moment_words.hpp>
 #include <grader/report/drawings/show.hpp>
@@ -96,15 +96,13 @@ std::vector<std::pair<std::string, std::string>> facts_of(const Capsule& capsule
     add(say("report.actual"), failure->actual);
     add(say("report.where"), place_of(*failure));
   }
-  const auto told = [&](const std::string& id) {
-    const Rule* const rule = course.rule(id);
-    return rule == nullptr
-               ? id
-               : say("report.rule-value", translated(rule->sentence), rule->id, rule->source);
-  };
-  const bool is_other = !capsule.broken_rule.empty() && capsule.broken_rule != capsule.rule;
-  if (is_other) add(say("report.broken-rule"), told(capsule.broken_rule));
-  add(say(is_other ? "report.rule-of-test" : "report.rule"), told(capsule.rule));
+  if (failure_of(capsule) == nullptr) {
+    add(say("report.rule-of-test"), rule_in_words(course, capsule.rule));
+  } else {
+    const RuleFacts rules = rule_facts(course, {capsule.rule, capsule.broken_rule, false});
+    add(rules.label, rules.broken);
+    add(say("report.rule-of-test"), rules.about);
+  }
   for (const auto& [name, value] : capsule.options) add(name, value);
   add(say("show.seed"), std::to_string(capsule.seed));
   return facts;

@@ -3,6 +3,7 @@
 
 // The whole run for scripts: docs/grader.md, "The JSON", documents every field,
 // and a test compares the two both ways. Every field is always there; what is unknown is null.
+#include <grader/report/broken_rule.hpp>
 #include <grader/report/campaigns.hpp>
 #include <grader/report/formats/report.hpp>
 #include <grader/report/receipt.hpp>
@@ -76,7 +77,7 @@ Json json_of(const TestResult& test) {
           {"blocked_by", text_or_null(test.blocked_by)},
           {"message", test.message},
           {"rule", test.rule},
-          {"broken_rule", text_or_null(test.broken_rule)},
+          {"broken_rule", text_or_null(rule_that_broke(test))},
           {"misconception", text_or_null(test.misconception)},
           {"capsule", text_or_null(test.capsule)},
           {"duration_ms", test.duration_ms},

@@ -26,7 +26,7 @@ struct ReportOptions {
   bool is_plain = false;  // text: no terminal; nothing is cut, every test has a line of its own
   bool has_totals = true;  // text: the table of tasks, and the points
   int rows = 0;            // text: if not 0, one failure alone, cut to this height
-  int screen_rows = 0;     // text: if not 0, the first failure of several tests is cut to fit
+  int screen_rows = 0;     // text: if not 0, the first failure is cut to fit this height
   bool lists_all = false;  // text: every test has a line, in a terminal too
 };
 

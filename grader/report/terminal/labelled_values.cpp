@@ -12,19 +12,26 @@ void LabelledValues::add(const std::string& label, const std::string& value) {
 }
 
 std::string LabelledValues::text(const Paint& paint, std::size_t columns) const {
+  std::string all;
+  for (const std::string& entry : entries(paint, columns)) all += entry;
+  return all;
+}
+
+std::vector<std::string> LabelledValues::entries(const Paint& paint, std::size_t columns) const {
   std::size_t width = 0;
   for (const auto& [label, value] : rows_) width = std::max(width, display_width(label));
   const std::size_t indent = width + 4;
   const std::size_t room = std::max<std::size_t>(columns, indent + 20) - indent;
-  std::string text;
+  std::vector<std::string> all;
   for (const auto& [label, value] : rows_) {
+    std::string& entry = all.emplace_back();
     std::string begin = "  " + paint.calm(pad(label, width)) + "  ";
     for (const std::string& line : wrap(value, room)) {
-      text += begin + line + "\n";
+      entry += begin + line + "\n";
       begin = std::string(indent, ' ');
     }
   }
-  return text;
+  return all;
 }
 
 }  // namespace grader

@@ -18,6 +18,7 @@ class LabelledValues {
  public:
   void add(const std::string& label, const std::string& value);  // leaves out an empty value
   std::string text(const Paint& paint, std::size_t columns) const;
+  std::vector<std::string> entries(const Paint& paint, std::size_t columns) const;  // one a pair
 
  private:
   std::vector<std::pair<std::string, std::string>> rows_;

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace grader {
 namespace {
@@ -18,55 +19,103 @@ std::string without_colors(std::string line) {
   return line;
 }
 
+// Is `line` the rest of a step or of a quoted sentence, which did not fit into the line before?
+bool is_continuation(const std::string& before, const std::string& line, std::size_t columns) {
+  if (display_width(before) <= columns / 2) return false;
+  if (line.starts_with("    |     ")) return true;
+  const std::size_t indent = line.find_first_not_of(' ');
+  const std::size_t after_number = line.find_first_not_of("0123456789-", indent);
+  if (indent < 8 || after_number == std::string::npos) return false;
+  const std::string lead = line.substr(indent, after_number + 2 - indent);
+  return after_number == indent || !(lead.ends_with(". ") || lead.starts_with("-- "));
+}
+
+// A part consists of a heading, if it is a list, and of entries. An entry is cut only if not even
+// the first entry fits, and then it ends with three dots.
 class ShownPart {
  public:
-  ShownPart(const ScreenPart& part, std::size_t columns)
-      : lines_(lines_of(part.text)), keeps_end_(part.keeps_end), columns_(columns) {
-    std::erase(lines_, "");
-    if (keeps_end_) drop_what_follows_the_mark();
-  }
-
-  // Shows as many more lines as fit into `rows`, and returns the rows that they take.
-  std::size_t grow(std::size_t rows) {
-    std::size_t used = 0;
-    for (; shown_ < lines_.size(); ++shown_) {
-      const std::string& line = lines_[keeps_end_ && shown_ > 0 ? lines_.size() - shown_ : shown_];
-      const std::size_t height = wrap(without_colors(line), columns_).size();
-      if (used + height > rows) break;
-      used += height;
+  ShownPart(const ScreenPart& part, std::size_t columns) : keeps_(part.keeps), columns_(columns) {
+    const bool is_list = keeps_ == Keeps::first_entries || keeps_ == Keeps::last_entries;
+    std::string before;
+    for (const std::string& line : lines_of(part.text)) {
+      if (line.empty()) continue;
+      if (is_list && heading_.empty()) {
+        heading_ = line + "\n";
+        continue;
+      }
+      const std::string plain = without_colors(line);
+      if (entries_.empty() || (is_list && !is_continuation(before, plain, columns)))
+        entries_.emplace_back();
+      entries_.back() += line + "\n";
+      before = plain;
     }
-    return used;
   }
 
-  std::string text() const {
-    std::string all;
-    // Do not show a heading without any of its lines.
-    if (shown_ == 1 && lines_.size() > 1) return all;
-    const bool ends_in_heading =
-        !keeps_end_ && shown_ > 1 && shown_ < lines_.size() && lines_[shown_ - 1].ends_with(':');
-    for (std::size_t i = 0; i < shown_ - (ends_in_heading ? 1 : 0); ++i)
-      all += lines_[keeps_end_ && i > 0 ? lines_.size() - shown_ + i : i] + "\n";
-    return all;
+  // Shows as much more as fits into `rows`, and returns the rows that this takes.
+  std::size_t grow(std::size_t rows) {
+    const std::size_t before = rows_of(text_, columns_);
+    std::string more = cut_to(before + rows);
+    const std::size_t after = rows_of(more, columns_);
+    if (after < before) return 0;
+    text_ = std::move(more);
+    return after - before;
   }
+
+  const std::string& text() const { return text_; }
 
  private:
-  // Drops the lines after the last entry that is marked with ">>". That entry may have several
-  // lines, and ends with the line that contains "<- ".
-  void drop_what_follows_the_mark() {
-    const auto is_marked = [](const auto& line) {
-      return without_colors(line).starts_with("  >>");
-    };
-    const auto mark = std::find_if(lines_.rbegin(), lines_.rend(), is_marked);
-    if (mark == lines_.rend()) return;
-    const auto has_arrow = [](const std::string& line) { return has(line, "<- "); };
-    const auto last = std::find_if(mark.base() - 1, lines_.end(), has_arrow);
-    if (last != lines_.end()) lines_.erase(last + 1, lines_.end());
+  // The most important entry comes first.
+  std::vector<std::size_t> order() const {
+    std::vector<std::size_t> marked;
+    std::vector<std::size_t> others;
+    for (std::size_t i = entries_.size(); i-- > 0;) {
+      const bool is_marked =
+          keeps_ == Keeps::last_entries && without_colors(entries_[i]).starts_with("  >>");
+      if (is_marked && marked.empty()) others.clear();  // they follow the failure
+      (is_marked ? marked : others).push_back(i);
+    }
+    if (keeps_ != Keeps::last_entries) std::ranges::reverse(others);
+    marked.insert(marked.end(), others.begin(), others.end());
+    return marked;
   }
 
-  std::vector<std::string> lines_;
-  bool keeps_end_;
+  std::string beginning_of(const std::string& entry, std::size_t rows) const {
+    std::vector<std::string> lines = lines_of(wrap_screen(entry, columns_));
+    lines.resize(std::min(rows, lines.size()));
+    lines.back() = shorten(without_colors(lines.back()) + " ...", columns_);
+    std::string text;
+    for (const std::string& line : lines) text += line + "\n";
+    return text;
+  }
+
+  std::string cut_to(std::size_t rows) const {
+    const std::size_t heading_rows = rows_of(heading_, columns_);
+    if (entries_.empty() || rows <= heading_rows) return "";
+    rows -= heading_rows;
+    const std::vector<std::size_t> wanted = order();
+    std::set<std::size_t> shown;
+    for (const std::size_t i : wanted) {
+      const std::size_t height = rows_of(entries_[i], columns_);
+      if (height > rows) break;
+      rows -= height;
+      shown.insert(i);
+    }
+    if (shown.empty())
+      return keeps_ == Keeps::all ? "" : heading_ + beginning_of(entries_[wanted.front()], rows);
+    const bool ends_in_heading = keeps_ == Keeps::first_entries && shown.size() > 1 &&
+                                 shown.size() < entries_.size() &&
+                                 entries_[*shown.rbegin()].ends_with(":\n");
+    if (ends_in_heading) shown.erase(shown.size() - 1);
+    std::string text = heading_;
+    for (const std::size_t i : shown) text += entries_[i];
+    return text;
+  }
+
+  Keeps keeps_;
   std::size_t columns_;
-  std::size_t shown_ = 0;
+  std::string heading_;
+  std::vector<std::string> entries_;
+  std::string text_;
 };
 
 }  // namespace
@@ -78,6 +127,10 @@ std::string wrap_screen(const std::string& text, std::size_t columns) {
     for (const std::string& row : rows) wrapped += (rows.size() == 1 ? line : row) + "\n";
   }
   return wrapped;
+}
+
+std::size_t rows_of(const std::string& text, std::size_t columns) {
+  return static_cast<std::size_t>(std::ranges::count(wrap_screen(text, columns), '\n'));
 }
 
 std::string fit_screen(const std::vector<ScreenPart>& parts, std::size_t rows,

@@ -60,28 +60,12 @@ bool ends_with_failure(const ReportOptions& options) {
   return !options.is_plain && !options.verbose;
 }
 
-// What does not fit above `end` is left to the report of that test alone.
-std::string last_failure(const Teller& teller, const std::string& end) {
-  const TestResult* const first = most_direct_failure(teller.run);
-  if (first == nullptr || !ends_with_failure(teller.options)) return "";
-  const std::string whole = failure_story(teller, *first) + "\n";
-  const auto rows_of = [](const std::string& text) { return std::ranges::count(text, '\n'); };
-  constexpr int spare_rows = 4;  // the prompt's, and those of a search for undefined behaviour
-  const auto room = teller.options.screen_rows - rows_of(end) - spare_rows;
-  const bool may_be_cut = tests_of(teller.run).size() > 1 && first->visibility == Visibility::open;
-  if (!may_be_cut || teller.options.screen_rows == 0 || rows_of(whole) <= room) return whole;
-  const std::string command = commands_for(teller, *first).front().command;
-  ReportOptions cut = teller.options;
-  cut.rows = std::max(static_cast<int>(room) - 2, 12);
-  const Teller brief{teller.run, teller.course, cut, teller.paint, teller.columns};
-  return failure_story(brief, *first) + "  " + say("report.whole", command) + "\n\n";
-}
-
 std::string red_part(const Teller& teller, const Tests& red) {
   const TestResult* const first = most_direct_failure(teller.run);
   if (first == nullptr) return "";
-  std::string text = ends_with_failure(teller.options) ? "" : failure_story(teller, *first) + "\n";
-  text += build_beside(teller, *first);
+  std::string text;
+  if (!ends_with_failure(teller.options))
+    text = failure_story(teller, *first) + "\n" + build_beside(teller, *first);
   Tests others;
   std::size_t same_build = 0;  // one error in a file stops all programs that include it
   for (const TestResult* test : red) {
@@ -132,7 +116,10 @@ std::string tool_output(const Teller& teller, const std::string& output) {
 std::string fault_part(const Teller& teller, const Tests& faults) {
   if (faults.empty()) return "";
   std::string text = teller.paint.strong(say("report.grader-fault")) + "\n";
-  text += lines_for(teller, faults);
+  const ReportOptions& options = teller.options;
+  const bool are_listed_below =
+      options.is_plain || options.verbose || options.lists_all || is_own_id(faults.front()->id);
+  if (!are_listed_below) text += lines_for(teller, faults);
   for (const TestResult* test : faults) {
     if (test->message.empty()) continue;
     text += "  " + test->message + "\n";  // one reason stands for all: they mostly share it
@@ -283,7 +270,8 @@ std::string text_report(const RunResult& run, const Course& course, const Report
     for (const std::string& line : wrap(race_advice(clean, course), teller.columns))
       if (!line.empty()) end += line + "\n";
   }
-  return without_workflow_commands(text + last_failure(teller, end) + end);
+  text += ends_with_failure(options) ? last_screen(teller, end) : end;
+  return without_workflow_commands(text);
 }
 
 }  // namespace grader

@@ -7,8 +7,7 @@
 #include <grader/report/printable.hpp>
 #include <grader/report/step_command.hpp>
 #include <grader/report/tally.hpp>
-#include <grader/report/terminal/difference.hpp>
-#include <grader/report/terminal/labelled_values.hpp>
+#include <grader/report/terminal/failure_facts.hpp>
 #include <grader/report/terminal/screen.hpp>
 #include <grader/report/terminal/text_parts.hpp>
 #include <grader/report/told.hpp>
@@ -26,35 +25,6 @@ constexpr std::size_t output_head_lines = 8;
 constexpr std::size_t output_tail_lines = 8;
 constexpr std::size_t line_columns_max = 500;
 constexpr std::size_t sentence_values_max = 60;
-
-std::string place_of(const Failure& failure) {
-  if (failure.file.empty()) return "";
-  return failure.line == 0 ? failure.file : fmt::format("{}:{}", failure.file, failure.line);
-}
-
-std::string rule_of(const Teller& teller, const std::string& id) {
-  const Rule* rule = teller.course.rule(id);
-  if (rule == nullptr) return id;
-  return say("report.rule-value", translated(rule->sentence), rule->id, rule->source);
-}
-
-const TestResult* result_of(const RunResult& run, const std::string& id) {
-  for (const TestResult* test : tests_of(run))
-    if (test->id == id) return test;
-  return nullptr;
-}
-
-// The public test of the same rule, and what this run knows of it.
-std::string sibling_of(const Teller& teller, const TestResult& test) {
-  const Test* const entry = teller.course.test(test.id);
-  if (test.visibility != Visibility::hidden || entry == nullptr) return "";
-  const TestResult* const sibling = result_of(teller.run, entry->sibling);
-  if (sibling == nullptr) return say("report.sibling-unknown", entry->sibling);
-  if (sibling->verdict == Verdict::pass) return say("report.sibling-passes", entry->sibling);
-  if (is_red(sibling->verdict))
-    return say("report.sibling-fails", entry->sibling, to_string(sibling->verdict));
-  return say("report.sibling-unknown", entry->sibling);
-}
 
 // A terminal would break a long line inside a word, and go on without the bar.
 std::string barred_line(const Teller& teller, const std::string& line, bool is_prose) {
@@ -80,30 +50,6 @@ std::string quoted(const Teller& teller, const std::string& heading, const std::
   if (cut.left_out_lines > 0) text += "    | " + say("report.left-out", cut.left_out_lines) + "\n";
   append(cut.tail);
   return text;
-}
-
-// The title's sentence and the failure's are one thing to the reader; the check says it a third
-// time unless it adds a place.
-std::string facts(const Teller& teller, const TestResult& test) {
-  LabelledValues fields;
-  if (test.failure) {
-    const Failure& failure = *test.failure;
-    fields.add(say("report.check"), failure.expression);
-    // It comes before the whole values, because a small screen cuts off the end.
-    if (const auto marked = difference_of(failure.expected, failure.actual))
-      fields.add(say("report.difference"),
-                 say("report.difference-value", marked->expected, marked->actual));
-    fields.add(say("report.expected"), failure.expected);
-    fields.add(say("report.actual"), failure.actual);
-    fields.add(say("report.where"), place_of(failure));
-  }
-  const bool is_other = !test.broken_rule.empty() && test.broken_rule != test.rule;
-  if (is_other) fields.add(say("report.broken-rule"), rule_of(teller, test.broken_rule));
-  if (test.verdict != Verdict::build)
-    fields.add(say(is_other ? "report.rule-of-test" : "report.rule"), rule_of(teller, test.rule));
-  fields.add(say("report.sibling"), sibling_of(teller, test));
-  fields.add(say("report.misconception"), test.misconception);
-  return fields.text(teller.paint, teller.columns);
 }
 
 // Of a check such as `log.size() == 3`, the side whose value the test has looked at. It is empty
@@ -147,6 +93,17 @@ std::string step_offer(const Teller& teller, const TestResult& test) {
   const std::size_t taken = std::min(teller.columns, display_width(say("step.offer", "")) + 2);
   const std::string command = step_command_for(teller, test, teller.columns - taken);
   return command.empty() ? "" : "  " + say("step.offer", command) + "\n";
+}
+
+// False if the task has no public simulated test, or this run shows that none of them fails.
+bool may_fail_in_simulation(const Teller& teller, const std::string& task) {
+  const Task* const entry = teller.course.task(task);
+  if (entry == nullptr) return false;
+  return std::ranges::any_of(teller.course.tests_of(*entry), [&](const Test* test) {
+    if (test->is_hidden || test->flavour != Flavour::sim) return false;
+    const TestResult* const result = result_of(teller.run, test->id);
+    return result == nullptr || is_red(result->verdict);
+  });
 }
 
 std::string again(const Teller& teller, const TestResult& test) {
@@ -198,6 +155,8 @@ std::vector<AgainCommand> commands_for(const Teller& teller, const TestResult& t
   const std::string show = "show " + (is_rare ? test.capsule : test.id + options);
   const bool has_drawing = !test.life.empty() || !test.threads.empty() || !test.moments.empty();
   if (!is_hidden && has_drawing) add("show", show);
+  if (!has_drawing && has_run && !is_handed_in && may_fail_in_simulation(teller, test.task))
+    commands.push_back({"./grade show " + test.task + options, say("report.again-simulated")});
   if (!is_hidden && !test.moments.empty())
     commands.push_back({"./grade " + show + " --all", say("report.again-all")});
   if (const std::string step = step_command_for(teller, test, step_columns_max); !step.empty())
@@ -238,25 +197,27 @@ std::string failure_story(const Teller& teller, const TestResult& test) {
     text += "  " + line + "\n";
   const std::string steps = steps_block(teller, test);
   const std::string life = life_block(teller, test);
-  const std::string fields = "\n" + facts(teller, test);
+  const std::vector<ScreenPart> facts = failure_facts(teller, test);
   const std::string detail = detail_block(teller, test);
   const std::string warnings =
       quoted(teller, say("report.warnings"), test.warnings, output_head_lines, output_tail_lines);
   const std::string printed =
       quoted(teller, say("report.printed"), test.output, output_head_lines, output_tail_lines);
-  if (teller.options.rows == 0)
-    return text + steps + life + fields + detail + warnings + printed + again(teller, test);
+  if (teller.options.rows == 0) {
+    text += steps + life + "\n";
+    for (const ScreenPart& fact : facts) text += fact.text;
+    return text + detail + warnings + printed + again(teller, test);
+  }
   // The state that a wrong answer is about says more than its older steps.
   const bool has_state = test.verdict == Verdict::wrong && test.life.empty();
-  return fit_screen({{text, 0, 6},
-                     {steps, 2, 4, true},
-                     {life, 6, 3, true},
-                     {fields, 1, 6},
-                     has_state ? ScreenPart{detail, 2, 9} : ScreenPart{detail, 5, 5},
-                     {warnings, 3, 3},
-                     {printed, 4, 3, true},
-                     {step_offer(teller, test), 0, 1}},
-                    static_cast<std::size_t>(teller.options.rows), teller.columns);
+  std::vector<ScreenPart> parts = {
+      {text, 0, 6}, {steps, 2, 5, Keeps::last_entries}, {life, 3, 3, Keeps::last_entries}};
+  parts.insert(parts.end(), facts.begin(), facts.end());
+  parts.push_back({detail, has_state ? 2 : 4, has_state ? 9U : 5U, Keeps::first_entries});
+  parts.push_back({warnings, 3, 3, Keeps::first_entries});
+  parts.push_back({printed, 5, 3, Keeps::last_entries});
+  parts.push_back({step_offer(teller, test), 0, 1, Keeps::all});
+  return fit_screen(parts, static_cast<std::size_t>(teller.options.rows), teller.columns);
 }
 
 // Only an error with advice is worth the room: its message has a second line for that.

@@ -5,6 +5,7 @@
 //
 // Interface:
 //   failure_story(teller, test)    one red test in full
+//   last_screen(teller, score)     the first failure and the score, cut to the screen's height
 //   test_line(teller, test)        one test on one line
 //   task_table(teller), lab_lines(teller)
 //   plain_story(run, course, test) the same without colour and wrapping, for other formats
@@ -32,6 +33,7 @@ struct Teller {
 };
 
 std::string failure_story(const Teller& teller, const TestResult& test);
+std::string last_screen(const Teller& teller, const std::string& score);
 std::string plain_story(const RunResult& run, const Course& course, const TestResult& test);
 // A compiler error in another test than the one that the report shows; empty if there is none.
 std::string build_beside(const Teller& teller, const TestResult& shown);

@@ -40,6 +40,7 @@ std::string blamed_code(const Teller& teller, const Failure& failure) {
 std::string undefined_report(const RunResult& found, bool has_passed, const Course& course,
                              const ReportOptions& options) {
   constexpr int unwrapped_columns = 100000;
+  constexpr std::size_t rows_max = 20;  // so that long stacks leave the cause on a small screen
   const RunResult clean = translated(told(found));
   const int columns = options.is_plain ? unwrapped_columns : std::max(options.columns, 40);
   const Teller teller{clean, course, options, Paint(options.color),
@@ -55,9 +56,12 @@ std::string undefined_report(const RunResult& found, bool has_passed, const Cour
   const std::string advice =
       indented_paragraph(teller, say(has_passed ? "recheck.passed" : "recheck.failed", test.id,
                                      commands_for(teller, test).front().command));
-  if (options.rows == 0) return without_workflow_commands(cause + detail + advice);
-  return fit_screen({{cause, 0, 6}, {detail, 2, 3}, {advice, 1, 4}},
-                    static_cast<std::size_t>(options.rows), teller.columns);
+  const std::string whole = cause + detail + advice;
+  const std::size_t rows = options.rows > 0 ? static_cast<std::size_t>(options.rows) : rows_max;
+  if (options.rows == 0 && (options.is_plain || rows_of(whole, teller.columns) <= rows))
+    return without_workflow_commands(whole);
+  return without_workflow_commands(fit_screen(
+      {{cause, 0, 6}, {detail, 2, 3, Keeps::first_entries}, {advice, 1, 4}}, rows, teller.columns));
 }
 
 std::string sanitized_command(const RunResult& run, const std::string& id, const Course& course,

@@ -12,6 +12,8 @@ SLIPS = [
     ("2i.05", "deque.hpp", r"->get\(top\)", "->get(top + 1)", "steal() -> item 1"),
     ("2j.02", "epoch.hpp", r"state != pinned_at\(now\)", "false", "the collector makes a deferred call"),
     ("2k.03", "async_mutex.hpp", r"^    release\(\);", "", "third drops its future, which calls give_up()"),
+    ("2k.21", "async_mutex.hpp", r"(Waker old;).*\n(.*lock\(mutex_\);)", r"\2 \1",
+     "the lock mutex_, which it holds itself"),
     ("2l.02", "reactor.hpp", r"if \(trigger_ == Trigger::level\) would_block", "would_block", "poll read(2 bytes)"),
 ]
 

@@ -13,7 +13,7 @@ from course_files import TASKS
     ("1a", "run 1a"), ("3a.01 -v", "run 3a.01 -v"), ("lab1", "run lab1"), ("box.hpp", "run box.hpp"),
     ("test", "run"), ("test 1a", "run 1a"), ("--color never check 1a", "run 1a"), ("1a hint", "hint 1a"),
     ("status", ""), ("start", "watch"), ("ls", "list"), ("version", "--version"), ("wacth 1b", "watch 1b"),
-    ("help 1a", "explain 1a"), ("help me", "help-me"), ("run all", "run"), ("nonsense", "--help"),
+    ("help 1a", "explain 1a"), ("help me", "help-me"), ("run all", "run"), ("nonsense", "help all"),
     ("run --nonsense", "run --help"), ("run lab9", "list"), ("run ox.hpp", "list"), ("run lab", "list"),
 ])
 def test_a_wrong_command_names_the_right_one(grade, typed, meant):
@@ -31,11 +31,37 @@ def test_another_spelling_does_the_same(grade, typed, meant):
     assert grade(*typed.split()).stdout == grade(*meant.split()).stdout
 
 
+@pytest.mark.parametrize("command", "bench class debug drill explain handout package play replay reset show solution "
+                                    "submit".split())
+def test_a_missing_argument_is_described_with_an_example(grade, command):
+    said = grade(command, status=2).stderr
+    assert re.match(rf"\./grade {command} needs an argument, [A-Z|]+: \w", said) and "Example" in said
+
+
+def test_a_missing_value_is_named(grade):
+    assert "--seed needs a value" in grade("run", "1a", "--seed", status=2).stderr
+
+
+def test_undo_is_not_taken_for_reset(grade):
+    said = grade("undo", status=2).stderr
+    assert ".grader/backup" in said and "You probably want" not in said
+
+
 @pytest.mark.parametrize("language", ["en", "zh"])
-def test_the_help_is_the_same_before_a_build(root, run, grade, language):
+def test_the_help_fits_one_screen_and_leads_to_all_commands(grade, language):
+    lines = grade("--help", "--lang", language).stdout.splitlines()
+    assert len(lines) < 24 and lines[-1].endswith("./grade help all")
+    assert max(sum(1 if letter.isascii() else 2 for letter in line) for line in lines) <= 80
+    listed = re.findall(r"^  ([a-z][a-z-]*) ", grade("help", "all", "--lang", language).stdout, re.M)
+    assert listed == [line.split("\t")[0] for line in grade("--complete=").stdout.splitlines()]
+
+
+@pytest.mark.parametrize("language", ["en", "zh"])
+@pytest.mark.parametrize("topic", ["", "all"])
+def test_the_help_is_the_same_before_a_build(root, run, grade, language, topic):
     settings = {"PATINA_ROOT": root, "PATINA_LANG": language}
-    early = run("sh", "-euc", ". grader/cmake/help.sh; patina_help", cwd=root, env=settings).stdout
-    built = re.sub(r"(?si)\nOptions:\n.*\n\n", "", grade("--help", env=settings).stdout)
+    early = run("sh", "-euc", f". grader/cmake/help.sh; patina_help {topic}", cwd=root, env=settings).stdout
+    built = re.sub(r"(?si)\nOptions:\n.*\n\n", "", grade("help", *topic.split(), env=settings).stdout)
     assert "".join(early.split()) == "".join(built.split())
     assert re.findall(r"^  (\w+)", built, re.M)[:3] == ["watch", "run", "next"]
 

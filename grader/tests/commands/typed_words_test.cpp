@@ -95,5 +95,5 @@ TEST_CASE("arguments: an unknown option and a missing value are refused") {
   CHECK_THROWS_WITH(receive({"a", "--out"}), Catch::Contains("--out"));
   CHECK_THROWS_WITH(receive({"a", "--out", ""}), Catch::Contains("--out: is empty"));
   CHECK_THROWS_WITH(receive({"--out=", "a"}), Catch::Contains("--out: is empty"));
-  CHECK_THROWS_WITH(receive({"--"}), Catch::Contains("first is required"));
+  CHECK_THROWS_WITH(receive({"--"}), Catch::Contains("needs an argument, FIRST"));
 }

@@ -20,6 +20,9 @@ from releases import LATEST, RELEASES, commit_of
 SEND = "labs/01-ownership/src/patina/send.hpp"
 # The starters whose code has changed since the latest release. Only for these may an update ask the learner to compare.
 CHANGED_STARTERS = {"labs/01-ownership/src/patina/token.hpp", "labs/05-cluster/src/patina/cluster/slow_node.hpp"}
+CHANGED_STARTERS |= {f"labs/01-ownership/src/patina/{name}.hpp" for name in ("arena", "ref_cell", "result")}
+CHANGED_STARTERS |= {f"labs/02-concurrency/src/patina/{name}.hpp"
+                     for name in ("arc", "async_mutex", "once", "parallel_sort")}
 # Some references broke their own contracts, and these tests find those bugs. A released reference must pass all of
 # today's other tests.
 KNOWN_BUGS = {
@@ -195,5 +198,5 @@ def test_the_handout_of_an_old_clone_needs_no_further_task(clone, git, grade, co
         grade("run", *(task for task in needed if task.startswith("5")), course=mine)
     else:
         said = grade("demo", "--tree", "labs", "labs/05-cluster/apps/patina/tour.txt", course=mine, merged=True).stdout
-        assert "Adapters over the standard library run for: 1a, 1b, 1c, 2a, 2b, 2c." in said
+        assert "standard library run in place of these tasks: 1a, 1b, 1c, 2a, 2b, 2c." in said
         assert "weather = rain" in said

@@ -118,7 +118,7 @@ TEST_CASE("simulated: the rule that broke stands beside the test's own, the even
 
 TEST_CASE("simulated: the report says how many events it leaves out") {
   const TestResult result = judged(opening + moments + ended("WRONG") + closing);
-  CHECK(has(plain_story({}, course(), result), "... 87 of 90 events are left out"));
+  CHECK(has(plain_story({}, course(), result), "... 87 of 90 events are not shown"));
 }
 
 TEST_CASE("simulated: a green run leaves its moments and no failure") {

@@ -69,7 +69,8 @@ TEST_CASE("focus: a screen of any height keeps the title and the failing step") 
   for (int i = 0; i < 60; ++i) steps += i == 30 ? "  >> this  <- failed here\n" : "     another\n";
   const std::string title = std::string(100, 't') + "\n";  // takes two rows
   for (std::size_t rows = 4; rows < 70; ++rows) {
-    const std::string screen = fit_screen({{title, 0, 2}, {steps, 1, 2, true}}, rows, 80);
+    const std::string screen =
+        fit_screen({{title, 0, 2}, {steps, 1, 2, Keeps::last_entries}}, rows, 80);
     CHECK(lines_of(screen).size() + 1 <= rows);
     CHECK(screen.starts_with(title));
     CHECK(screen.ends_with("failed here\n"));

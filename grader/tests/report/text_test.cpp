@@ -261,6 +261,8 @@ TEST_CASE("text: a fault of the grader is told as such") {
   const std::string text = tell(run, terminal());
   CHECK(has(text, "your work is not to blame"));
   CHECK_FALSE(has(text, "FAIL"));
+  CHECK(count(text, "oops  1a.01") == 1);
+  CHECK(count(tell(run, plain()), "oops  1a.01") == 1);
 }
 
 TEST_CASE("catalogue: every verdict has its sentence") {

@@ -67,7 +67,7 @@ def test_a_part_without_an_answer_and_deleted_questions_are_pointed_out(page_of,
     page = page_of({f"a_{who}_5{who}_why.md": text for who, text in enumerate(texts, 101)})
     assert all("No written answer" in page.sections(who)["Part how.md"] for who in page.cards)
     assert [who for who, card in page.cards.items() if "lacks or has changed: 1" in card] == [101]
-    assert [who for who, card in page.cards.items() if "only your questions" in card] == [103]
+    assert [who for who, card in page.cards.items() if "without writing in it" in card] == [103]
     assert re.findall('"asked">(.*?)<', page.cards[102]) == ["Sort.", "Blue."]
 
 

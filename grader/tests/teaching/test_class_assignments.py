@@ -52,7 +52,7 @@ def test_written_points_survive_regrades(graded, teacher, tmp_path):
     results = graded(source, "--for", "canvas")
     assert results.gradebook() == {} and set(results.column("review").values()) == {"written"}
     page = (results.folder / "answers.html").read_text()
-    assert "&lt;b&gt;Ça va" in page and "answers.pdf" in page and "only your questions" in page
+    assert "&lt;b&gt;Ça va" in page and "answers.pdf" in page and "without writing in it" in page
     results.decide("101", why="11")
     assert "Write a number from 0 to 10" in graded(source, status=2).said
     results.decide("101", why="7,5")
