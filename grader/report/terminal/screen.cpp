@@ -21,6 +21,7 @@ std::string without_colors(std::string line) {
 
 // Is `line` the rest of a step or of a quoted sentence, which did not fit into the line before?
 bool is_continuation(const std::string& before, const std::string& line, std::size_t columns) {
+  if (before.ends_with(',')) return true;
   if (display_width(before) <= columns / 2) return false;
   if (line.starts_with("    |     ")) return true;
   const std::size_t indent = line.find_first_not_of(' ');
