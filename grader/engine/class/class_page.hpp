@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // Generates index.html, the page that a teacher opens first: what to do next, all points, the
-// rules that most submissions break, and the log.
+// rules for which most submissions lose points, and the log.
 //
 // Interface: class_page(course, lab, results, lists). The page has no script, and works offline.
 // Thread rule: pure.

@@ -196,3 +196,15 @@ def test_watch_fits_the_screen_and_a_save_interrupts_it(root, course, run, need,
     assert screen.startswith("FAIL 1a.01 WRONG") and re.search(r"(?s)where.*\| here.*1a: \d+ of \d+ tests pass", screen)
     with sqlite3.connect(course / ".grader/progress.sqlite3") as progress:
         assert "TIMEOUT" not in "".join(progress.iterdump())
+
+
+def test_an_assertion_without_a_line_is_described_in_words(course, report):
+    slip(course, "1a", "box.hpp", r"moved_at_ = where;", "static_cast<void>(where);")
+    assert "an assertion that blames no line" in report("1a.08")
+
+
+def test_a_second_vote_leads_to_a_drawing_of_the_rule_that_broke(course, grade, report):
+    slip(course, "3a", "election.hpp", r"is_granted = is_free &&", "is_granted =")
+    assert "./grade show 3a " in report("3a.16", "--base", "solutions")
+    drawn = grade("show", "3a", "--text", "--base", "solutions", course=course).stdout
+    assert set(re.findall(r"broke the rule: (\S+)", drawn)) == {"raft.one-vote"}

@@ -31,6 +31,8 @@ KNOWN_BUGS = {
     # A channel's length could exceed its capacity (2c), the only voter left reads waiting (3e), a conflict came with
     # blockers (4c), and a resent Prewrite kept its old ttl (4e).
     "0.3.0": {"2c.41", "3e.60", "3e.61", "4c.36", "4e.68"},
+    # With one replica a region, rule 6 moved the leader (5h).
+    "0.6.0": {"5h.27"},
 }
 FOLLOWING = dict(zip(RELEASES.values(), [*list(RELEASES.values())[1:], "HEAD"]))
 
