@@ -128,7 +128,7 @@ TEST_CASE("3g.13 If all answers were lost, the answer to a heartbeat frees the w
   }
 }
 
-TEST_CASE("3g.14 A refusal empties the window, and its entries are sent again (etcd e419ba5)",
+TEST_CASE("3g.14 A refusal empties the window, and its entries are sent again",
           "[3g.14]") {
   Config one_by_one = narrow(4);
   one_by_one.message_entries_max = 1;
