@@ -70,7 +70,7 @@ class Invariants {
 
   static void check_flow(const State& state) {
     PATINA_ASSERT(state.commit_index < state.log.last() || state.uncommitted_bytes == 0,
-                  "where all is committed nothing waits for it (3g)");
+                  "uncommitted_bytes is 0 when all entries are committed (3g)");
     for (const Peer& peer : state.peers) {
       PATINA_ASSERT(peer.inflights.messages() <= std::max(state.config.inflight_messages_max, 1U),
                     "a window holds no more messages than its limit (3g)");

@@ -45,7 +45,7 @@
 // Uncommitted. state.uncommitted_bytes is the size of the uncommitted data in the leader's log,
 // including data from before its election. has_room is false if this and the new commands together
 // exceed uncommitted_bytes_max. But if nothing is uncommitted, commands of any size are accepted,
-// and commands without data always are.
+// and commands without data always are. Entries without data may count as nothing uncommitted.
 //
 // append_to_peer of append_messages.hpp is given. Do not use the helpers of your 3b here, because
 // its replicate knows no window. Thread rule: one thread.

@@ -36,7 +36,9 @@
 //     own, ++state.round, its answers can be recognised; copies of the piece have this round or a
 //     later one.) An answer with the same number of bytes as before, or with more bytes than there
 //     are, sends nothing either, and the piece still has no answer. (A follower that has all bytes
-//     sends an append_response instead);
+//     sends an append_response instead.) Two things are up to you: after an answer with fewer
+//     bytes, the piece may wait until a repeat is due; and an older answer that reports more bytes
+//     may count as the answer to the current piece;
 //   - an append_response that agrees up to the snapshot's index, or beyond, ends the transfer.
 //
 // The follower:
@@ -51,7 +53,7 @@
 //     before the snapshot is on disk, the old state is still there;
 //   - meanwhile the follower may have committed the snapshot's last entry, or have it in its log
 //     (3d's cases 1 and 2, which do not need the data). Then it passes any piece on at once,
-//     unchanged;
+//     unchanged. But it may ignore the piece if this term has already brought a newer snapshot;
 //   - a malformed piece may have no snapshot (message.snapshot is null). It installs nothing, and
 //     needs no answer.
 // No message, in whatever order, may cause an assertion.

@@ -27,6 +27,7 @@
 //   busy      a configuration is not committed yet, or the current one is joint; or no entry of
 //             current_term is committed yet. That is Ongaro's fix for single-server changes
 //             (raft-dev, 2015). Joint consensus is safe without it, but we ask for it too
+// If both apply, either will do. Asking for the result of the running change may count as invalid.
 // A result is a Proposed (ready.hpp): {index, index, current_term} for the appended entry, or for
 // example {{}, {}, {}, Refusal::busy}. (refused() of raft.hpp is not visible here; don't copy it.)
 // If the voters differ, this entry is joint: voters and learners as wanted, and old_voters as in

@@ -29,7 +29,8 @@
 //   on_persisted(number)      this Ready is on disk. Meanwhile the log may have grown, and entries
 //                             of it may have been replaced: these do not count. A leader checks
 //                             again what is committed
-//   durable_index()           up to here the current log is on disk
+//   durable_index()           up to here the current log is on disk. Entries that a snapshot has
+//                             replaced may count or not
 // There is only one Ready at a time; Raft makes sure of that. Past ones take up no memory.
 // Invariants: the log really is on disk up to durable_index. All entries before append.first were
 // given out before, and have not changed since.

@@ -20,7 +20,8 @@
 //     carries the node's own term, so a candidate with an older term learns the newer one, and
 //     becomes a follower in it, without a leader (etcd #8243 for the yes, #8501 for the no);
 //   - a yes counts only if this node is still a pre-candidate, and if the yes is for the term that
-//     it asks about now.
+//     it asks about now. After a no from the same node, it may count or not;
+//   - a node that is no longer a pre-candidate may ignore a no, even one with a newer term.
 // So a node that returns from a partition disturbs nobody, because its term has not grown
 // meanwhile.
 // See also: thesis 9.6; etcd's PreVote.

@@ -33,7 +33,8 @@
 // each refusal would resend the rest of the log. Any answer that agrees may end the probe, but it
 // is better to wait for one that reaches next_index - 1. Send everything else with send_append,
 // which may use a window (3g). Answers may come late or twice. Ignore a refusal at or below
-// match_index. While a probe is out, also ignore refusals of every other place.
+// match_index. While a probe is out, also ignore refusals of every other place. At other
+// times, you may ignore a refusal at or above next_index.
 //
 // Invariants for each peer: match_index < next_index <= last + 1; match_index never falls.
 // Cost: only the memory of the messages' entries. A single proposal costs one message and one

@@ -11,7 +11,8 @@
 //   - `to` must be another node and a voter (in a joint configuration, of either list). Otherwise
 //     the result is Refusal::invalid, and nothing changes. During a transfer (state.transfer_to), a
 //     transfer to a third node is refused as `transferring`. A repeated request for the same node
-//     is accepted, but changes nothing, not even the deadline;
+//     is accepted, but changes nothing, not even the deadline. If both refusals apply, either will
+//     do;
 //   - an accepted transfer appends no entry: the result is Proposed{}. A refusal is, for example,
 //     {{}, {}, {}, Refusal::invalid}. (refused() of raft.hpp is not visible here; don't copy it);
 //   - the leader sends the missing entries to `to`. As soon as the match_index of `to` is the end
