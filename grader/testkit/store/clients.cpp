@@ -3,6 +3,7 @@
 
 #include <testkit/store/clients.hpp>
 
+#include <array>
 #include <utility>
 
 #include "history.hpp"
@@ -16,6 +17,17 @@ using namespace std::chrono_literals;
 
 constexpr sim::Duration client_timeout = 500ms;
 constexpr sim::Duration client_period = 100ms;
+
+std::string unusual_key(std::uint64_t number) {
+  constexpr std::array prefixes = {"#", "a key that differs from others only at its end ", "-"};
+  return number == 0 ? "" : prefixes[number % prefixes.size()] + std::to_string(number);
+}
+
+std::string unusual_value(patina::base::Random& random) {
+  const std::array<std::string, 6> values = {
+      "", "-", "#1 a", std::string("a\0\n\xff", 4), "a", std::string(300, 'a')};
+  return values[random.below(values.size())];
+}
 
 class StoreClient final : public sim::Actor {
  public:
@@ -85,9 +97,21 @@ class StoreClient final : public sim::Actor {
       all_.written_keys.insert(key);
     }
     if (operation == Operation::cas) request_.expected = all_.last_seen[request_.key];
+    if (all_.workload.is_unusual) make_unusual(key, random);
     began_ = process_.now();
     call_ = record_request(all_.history, request_, run_.world().events() + 1);
     attempt();
+  }
+
+  void make_unusual(std::uint64_t key, patina::base::Random& random) {
+    request_.key = unusual_key(key);
+    // An id that is cut to 32 bits seems to fall.
+    if (random.chance(1, 8)) request_.id += (std::uint64_t{1} << 32) - 2;
+    if (request_.operation == Operation::get) return;
+    request_.value = unusual_value(random);
+    if (request_.operation == Operation::put) return;
+    if (request_.value.empty()) request_.value = "a";  // the checker has no swap that erases
+    request_.expected = random.chance(1, 2) ? all_.last_seen[request_.key] : unusual_value(random);
   }
 
   Operation choose_operation(patina::base::Random& random) const {

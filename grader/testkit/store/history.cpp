@@ -21,7 +21,9 @@ std::uint32_t record_request(linearizable::KvHistory& history, const Request& re
                              std::uint64_t event) {
   using Kind = linearizable::Request::Kind;
   constexpr Kind kinds[] = {Kind::get, Kind::put, Kind::swap};
-  const Kind kind = kinds[static_cast<int>(request.operation)];
+  // To the checker, a key with the empty value is missing.
+  const bool erases = request.operation == Operation::put && request.value.empty();
+  const Kind kind = erases ? Kind::erase : kinds[static_cast<int>(request.operation)];
   const std::uint32_t call =
       history.asks(static_cast<std::uint32_t>(request.client),
                    {kind, request.key, request.value, unless_empty(request.expected)}, event);

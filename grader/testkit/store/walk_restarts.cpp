@@ -11,6 +11,8 @@ namespace {
 
 constexpr std::uint32_t urges_max = 5;  // the most requests and timeouts in one call of serve()
 constexpr std::size_t old_answers_max = 12;
+// A proposer may sync for a fast vote, a ballot, a promise and a classic vote.
+constexpr std::uint32_t contested_syncs_max = 4;
 
 }  // namespace
 
@@ -23,6 +25,36 @@ RestartEpisodes::RestartEpisodes(Walk& walk, const patina::base::Random& random,
 
 void RestartEpisodes::play() {
   while (walk_.effort() < weights_.effort && steps_ < weights_.effort) play_episode();
+}
+
+void RestartEpisodes::play_contested() {
+  while (walk_.effort() < weights_.effort && steps_ < weights_.effort) play_contested_episode();
+}
+
+void RestartEpisodes::play_contested_episode() {
+  const sim::ActorId node = dice_.one_to(walk_.nodes());
+  const NodeSet only_node = NodeSet().set(node);
+  const NodeSet first_group = majority_with(node, {});
+  const sim::ActorId rival = dice_.other_member_of(first_group, node);
+  // After a restart, neither node knows a leader to which it could redirect its request.
+  for (const sim::ActorId each : {node, rival}) take({Kind::crash, each});
+  begin_serving(first_group & ~only_node);
+  take(draw_write(rival));
+  drain(first_group & ~only_node);
+
+  const WalkStep write = draw_write(node);
+  answers_left_ = UINT32_MAX;
+  take({Kind::crash_at_sync, node, dice_.one_to(contested_syncs_max)});
+  serve_until_crash(node, first_group, write);
+  serve(node, majority_with(node, first_group), workload_.request(write.actor, node, true));
+
+  // The rival may first finish its own write, and the reply to that ends a call of serve().
+  const std::vector<WalkStep> gets = workload_.audit(rival);
+  const NodeSet witnesses = majority_with(rival, only_node);
+  if (gets.empty()) return;
+  serve(rival, witnesses, gets.front());
+  if (walk_.clients().open_request(gets.front().actor) != nullptr)
+    serve(rival, witnesses, gets.front());
 }
 
 void RestartEpisodes::play_episode() {
@@ -62,12 +94,17 @@ void RestartEpisodes::play_episode() {
 // Crashes the node just after it has sent something, so that its peers' answers come too late.
 void RestartEpisodes::interrupt(sim::ActorId node, NodeSet group) {
   const bool crashes_at_sync = dice_.percent(odds::first_life_ends_at_sync);
-  victim_ = node;
-  victim_starts_ = walk_.starts(node);
   const auto peers = static_cast<std::uint32_t>(group.count() - 1);
   answers_left_ = crashes_at_sync ? UINT32_MAX : peers * dice_.below(3);
   if (crashes_at_sync) take({Kind::crash_at_sync, node, dice_.one_of({1, 1, 2, 2, 3})});
-  serve(node, group, draw_write(node));
+  serve_until_crash(node, group, draw_write(node));
+}
+
+// Afterwards the node's last messages arrive, but the answers to them do not.
+void RestartEpisodes::serve_until_crash(sim::ActorId node, NodeSet group, const WalkStep& request) {
+  victim_ = node;
+  victim_starts_ = walk_.starts(node);
+  serve(node, group, request);
   victim_ = 0;
   if (walk_.starts(node) == victim_starts_) take({Kind::crash, node});
   traffic_.stall_links_to(node);
@@ -85,10 +122,14 @@ void RestartEpisodes::ask_about_last_key(sim::ActorId node, NodeSet group) {
   if (!gets.empty()) serve(node, group, gets.front());
 }
 
-bool RestartEpisodes::serve(sim::ActorId node, NodeSet group, const WalkStep& request) {
+void RestartEpisodes::begin_serving(NodeSet group) {
   traffic_.hold_all();
   traffic_.connect(group);
   has_reply_ = false;
+}
+
+bool RestartEpisodes::serve(sim::ActorId node, NodeSet group, const WalkStep& request) {
+  begin_serving(group);
   for (std::uint32_t urge = 0; urge < urges_max && !is_over(); ++urge) {
     if (urge % 2 == 1) {
       take({Kind::time_out, node, urge > 1 ? 250U : 0U});

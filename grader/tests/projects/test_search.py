@@ -28,6 +28,9 @@ MISTAKES = {
         "enter(Phase::offering": "return prepare();\n    enter(Phase::offering",
         "seen_ = std::max(seen_, slots_[at].promised);": "",
         "slots_[at].promised = seen_;\n    save(at);\n    journal_.sync();": ""}),
+    "a ballot, in a Fast Paxos": (PAXOS, {
+        "seen_ = std::max(seen_, slots_[at].promised);": "",
+        "slots_[at].promised = seen_;\n    save(at);\n    journal_.sync();": ""}),
     "Figure 8": (RAFT, {"    propose({});": "    replicate();", "&& log_[index].term == term_": ""}),
 }
 

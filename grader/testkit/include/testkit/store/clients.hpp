@@ -18,10 +18,14 @@ struct Workload {
   std::uint32_t clients = 4;
   std::uint32_t keys = 2;   // how many keys are in use at a time
   std::uint32_t nodes = 0;  // 0: the seed chooses 3 or 5
+  // Keys and values may be empty or hard to encode, values repeat, and ids have large gaps.
+  bool is_unusual = false;
 };
 
 inline constexpr Workload get_and_put{.has_cas = false};
 inline constexpr Workload with_cas{.has_cas = true};
+inline constexpr Workload unusual_get_and_put{.has_cas = false, .is_unusual = true};
+inline constexpr Workload unusual_with_cas{.has_cas = true, .is_unusual = true};
 
 // What the clients of a run share.
 struct Clients {

@@ -23,6 +23,7 @@ using NodeId = std::uint64_t;  // 1 to Host::nodes()
 
 enum class Operation : std::uint8_t { get, put, cas };
 
+// Keys and values are any bytes. They may be empty, and two requests may write the same value.
 struct Request {
   std::uint64_t client = 0;
   std::uint64_t id = 0;  // positive, and greater than the id of the client's previous request

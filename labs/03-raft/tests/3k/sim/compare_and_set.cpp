@@ -9,7 +9,8 @@
 using namespace testkit::store;
 
 TEST_CASE("3k.09 A cas is linearizable when nothing fails", "[3k.09]") {
-  simulate_store(10, with_cas, busy_clients);
+  if (simulate_store(10, with_cas, busy_clients).has_failed) return;
+  simulate_store(2, unusual_with_cas, busy_clients);
 }
 
 TEST_CASE("3k.10 A cas is carried out once, however often it is repeated", "[3k.10]") {
@@ -25,7 +26,8 @@ TEST_CASE("3k.12 A cas is linearizable across partitions", "[3k.12]") {
 }
 
 TEST_CASE("3k.13 A cas is durable when all nodes lose power", "[3k.13]") {
-  simulate_store(40, with_cas, power_failures);
+  if (simulate_store(40, with_cas, power_failures).has_failed) return;
+  simulate_store(4, unusual_with_cas, power_failures);
 }
 
 TEST_CASE("3k.16 A cas is linearizable under a mix of faults", "[3k.16]") {

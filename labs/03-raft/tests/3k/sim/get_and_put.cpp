@@ -8,7 +8,8 @@
 using namespace testkit::store;
 
 TEST_CASE("3k.01 Get and put are linearizable when nothing fails", "[3k.01]") {
-  simulate_store(10, get_and_put, busy_clients);
+  if (simulate_store(10, get_and_put, busy_clients).has_failed) return;
+  simulate_store(2, unusual_get_and_put, busy_clients);
 }
 
 TEST_CASE("3k.02 Get and put are linearizable on a lossy network", "[3k.02]") {
@@ -24,7 +25,8 @@ TEST_CASE("3k.04 Get and put are linearizable across partitions", "[3k.04]") {
 }
 
 TEST_CASE("3k.05 Get and put are durable when all nodes lose power", "[3k.05]") {
-  simulate_store(40, get_and_put, power_failures);
+  if (simulate_store(40, get_and_put, power_failures).has_failed) return;
+  simulate_store(4, unusual_get_and_put, power_failures);
 }
 
 TEST_CASE("3k.08 Get and put are linearizable under a mix of faults", "[3k.08]") {
