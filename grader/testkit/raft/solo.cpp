@@ -232,7 +232,7 @@ void Solo::apply(const Ready& ready) {
   }
   for (Index i = ready.committed.first; i <= ready.committed.last; ++i)
     applied.push_back(node_->entry(i));
-  if (!ready.committed.is_empty()) node_->applied(ready.committed.last);
+  if (!ready.committed.is_empty() && !is_machine_slow) node_->applied(ready.committed.last);
   reads.insert(reads.end(), ready.reads.begin(), ready.reads.end());
 }
 

@@ -216,6 +216,10 @@ struct ElectionModel {
     check(!replies[0].is_granted, "an older term is refused");
     REQUIRE(replies[0].term == known.term);
     REQUIRE(replies[0].type == (it.type == request_vote ? vote_response : append_response));
+    if (it.type == request_vote) return;
+    REQUIRE(replies[0].log_index == it.log_index);
+    check(replies[0].hint_index == Index{} && replies[0].hint_term == Term{},
+          "the refusal of an older term has no hint");
   }
 
   void check_vote(const Message& request, bool is_granted) {

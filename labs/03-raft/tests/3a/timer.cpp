@@ -6,9 +6,11 @@
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/solo.hpp>
 #include <testkit/raft/stepping_down.hpp>
+#include <testkit/rule.hpp>
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -67,6 +69,22 @@ std::uint64_t ticks_to_next_election(Solo& node) {
   std::uint64_t ticks = 0;
   for (; node.term() == before && ticks < 100; ++ticks) node.tick();
   return ticks;
+}
+
+// Lets many nodes wait for 15 of their 10 to 19 ticks. Those that are still waiting get the
+// messages `restart`. Returns the shortest wait that follows: above 15, if no length is drawn anew.
+std::uint64_t shortest_wait_after(const std::function<void(Solo&)>& begin,
+                                  const std::vector<Message>& restart) {
+  std::uint64_t shortest = 19;
+  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+    Solo node(config_of(1, 3, seed));
+    begin(node);
+    node.tick(15);
+    if (node.term() != Term{1}) continue;
+    for (const Message& each : restart) node.receive(each);
+    shortest = std::min(shortest, ticks_to_next_election(node));
+  }
+  return shortest;
 }
 
 }  // namespace
@@ -199,4 +217,13 @@ TEST_CASE(
   CHECK(ticks_to_next_election(node) == 10);
   step("another candidate wins after 6 of 10 ticks, and gets become_follower() in its own term");
   CHECK(wait_after_stepping_down(node.config(), 6) == 10);
+  for (const Message& again : {append(2, 1), vote_request(2, 1)}) {
+    step_about("raft.follower-waits",
+               "after a long wait, this message comes again and begins a wait of a new length: " +
+                   describe(again));
+    CHECK(shortest_wait_after([&](Solo& each) { each.receive(again); }, {again}) <= 15);
+  }
+  step_about("raft.waits-differ", "a candidate wins after a long wait, and is then deposed");
+  const auto stand = [](Solo& each) { each.become_candidate(); };
+  CHECK(shortest_wait_after(stand, {vote(2, 1), no_vote(3, 2)}) <= 15);
 }

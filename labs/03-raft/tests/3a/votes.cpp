@@ -7,6 +7,7 @@
 #include <testkit/raft/print.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <vector>
 
 using namespace testkit;
@@ -97,4 +98,12 @@ TEST_CASE(
   step("node 129 says yes");
   votes.record(NodeId{129}, true);
   CHECK(votes.has_majority(three));
+  step("three ids differ only in their highest bits; one grants its vote, and then another");
+  const std::vector<NodeId> large = {NodeId{UINT64_MAX >> 2}, NodeId{UINT64_MAX >> 1},
+                                     NodeId{UINT64_MAX}};
+  votes.clear();
+  votes.record(large[2], true);
+  CHECK_FALSE(votes.has_majority(large));
+  votes.record(large[1], true);
+  CHECK(votes.has_majority(large));
 }

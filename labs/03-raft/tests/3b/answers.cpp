@@ -119,6 +119,7 @@ TEST_CASE(
     "3b.52 A refusal's hint is the first index of the conflicting term that is not committed (5.3)",
     "[3b.52]") {
   Solo node = follower(4, {1, 1, 2, 2, 2, 2, 4});
+  node.is_machine_slow = true;  // committed entries count, whether applied or not
   step("a log has the terms 1 1 2 2 2 2 4, and the leader's entry 6 has term 3");
   CHECK(node.answer(append(1, 5, {6, 3})).hint_index == Index{3});
   step("the leader's entry 2 has term 3: term 1 begins at index 1");

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3b: a peer that needs entries which the leader has compacted away.
+// 3b: where a leader relies on later tasks: for a peer that needs compacted entries, and for what
+// its own disk has.
 #include <testkit/catch.hpp>
 #include <testkit/raft/messages.hpp>
+#include <testkit/raft/print.hpp>
+#include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
 
 #include <patina/raft/raft.hpp>
@@ -47,16 +50,17 @@ void refuse_heartbeat(State& state, std::uint64_t needed) {
   patina::raft::on_append_response(state, refuse(2, 2, 6, {needed, 0}));
 }
 
-// Returns true iff `act` calls send_snapshot. That function belongs to task 3d, so it may still be
-// a stub. Calling the stub counts too.
-bool calls_send_snapshot(State& state, const std::function<void()>& act) {
+// Runs `act`, and returns true iff it ends at a stub of this later task.
+bool reaches_stub_of(std::string_view later_task, const std::function<void()>& act) {
+  static std::string_view expected_task;
   static bool has_reached_stub = false;
   static patina::base::Hooks usual;
+  expected_task = later_task;
   has_reached_stub = false;
   usual = patina::base::hooks;
   patina::base::hooks.not_implemented = [](std::string_view task, std::string_view what,
                                            const std::source_location& where) {
-    has_reached_stub = task == "3d";
+    has_reached_stub = task == expected_task;
     if (!has_reached_stub && usual.not_implemented != nullptr)
       usual.not_implemented(task, what, where);
   };
@@ -68,16 +72,50 @@ bool calls_send_snapshot(State& state, const std::function<void()>& act) {
   } catch (const patina::not_implemented_error&) {
     if (!has_reached_stub) throw;
   }
-  return has_reached_stub ||
+  return has_reached_stub;
+}
+
+// Returns true iff `act` calls send_snapshot. That function belongs to task 3d, so it may still be
+// a stub. Calling the stub counts too.
+bool calls_send_snapshot(State& state, const std::function<void()>& act) {
+  return reaches_stub_of("3d", act) ||
          std::ranges::count(state.outbox.now, MessageType::install_snapshot, &Message::type) > 0;
+}
+
+// The contract: a leader has its entries "up to committable_index() of doors.hpp". Here nothing is
+// on disk, but task 3c decides that, and it may be unfinished or wrong.
+void check_commit_before_disk(std::uint64_t voter_count) {
+  State state({.id = NodeId{1},
+               .configuration = voters_up_to(voter_count),
+               .features = patina::raft::features_up_to('c')});
+  state.current_term = Term{1};
+  state.role = Role::leader;
+  state.leader = NodeId{1};
+  state.peers.resize(voter_count - 1);
+  for (std::size_t i = 0; i < state.peers.size(); ++i) state.peers[i].id = NodeId{i + 2};
+  reaches_stub_of("3c", [&] { state.persistence.begin({Term{1}, NodeId{1}, Index{}}, Index{}); });
+  step_about("raft.leader-writes-in-parallel",
+             numbered("a leader's no-op and a command are not on its disk; voters: ", voter_count));
+  const Bytes command("x");
+  reaches_stub_of("3c", [&] { patina::raft::begin_leadership(state); });
+  reaches_stub_of("3c", [&] { patina::raft::append_commands(state, {&command, 1}); });
+  if (voter_count > 1) {
+    step_about("raft.leader-writes-in-parallel", "node 2 acknowledges the no-op");
+    reaches_stub_of("3c", [&] { patina::raft::on_append_response(state, accept(2, 1, 1)); });
+  }
+  Index committable;
+  reaches_stub_of("3c", [&] { committable = patina::raft::committable_index(state); });
+  REQUIRE(state.commit_index <= committable);
 }
 
 }  // namespace
 
 // The contract: "If the entry at next_index is compacted away, the peer needs a snapshot:
 // send_snapshot (3d)."
-TEST_CASE("3b.73 A peer needs a snapshot if its next entry is compacted away, even during a probe",
-          "[3b.73]") {
+TEST_CASE(
+    "3b.73 A peer needs a snapshot for compacted entries, and a leader counts only its durable "
+    "ones",
+    "[3b.73]") {
   check_cases(100, [](Dice& dice) {
     State state = leader_of_six_entries();
     const std::uint64_t base = 1 + dice.below(6);
@@ -92,4 +130,6 @@ TEST_CASE("3b.73 A peer needs a snapshot if its next entry is compacted away, ev
     });
     REQUIRE(sends_snapshot == (needed <= base));
   });
+  if (broken_rules() > 0) return;
+  for (const std::uint64_t voter_count : {1, 3}) check_commit_before_disk(voter_count);
 }

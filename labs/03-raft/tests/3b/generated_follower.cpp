@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/raft/driven_node.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/raft/slow_machine.hpp>
 #include <testkit/reach.hpp>
 #include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
@@ -43,6 +44,7 @@ struct FollowerModel {
               .configuration = draw_members(dice, 4),
               .features = patina::raft::features_up_to('b')}) {
     step("node 1 of " + text_of(node.members()) + " follows node 9");
+    draw_machine_speed(dice, node);
   }
 
   Kinds kinds() const {
@@ -140,12 +142,14 @@ struct FollowerModel {
       REQUIRE(reply.hint_term == Term{});
       return;
     }
-    check(Index{commit} < reply.hint_index && reply.hint_index <= Index{refused},
-          "hint_index is not committed, and not after the refused entry");
+    std::size_t first_of_term = refused;
+    while (first_of_term - 1 > commit && own[first_of_term - 1] == own[refused]) --first_of_term;
+    REQUIRE(reply.hint_index == Index{first_of_term});
     if (reply.hint_term != Term{}) REQUIRE(reply.hint_term == Term{own[refused]});
   }
 
   void compact(Dice& dice) {
+    apply_committed(node);
     const std::uint64_t applied = node.glance().applied.value();
     if (applied <= base) return;
     base = applied - dice.size(applied - base - 1);
@@ -177,13 +181,13 @@ struct FollowerModel {
 
   void compare() {
     REQUIRE(node.glance().last == At{own.size() - 1, own.back()}.entry());
-    const RuleScope of_commit("raft.applied-once");
+    const RuleScope of_commit("raft.commit-told");
     check(node.glance().commit <= Index{commit}, "raft.message-bounds",
           "it commits no more than a message covers, and its leader has committed");
     REQUIRE(node.glance().commit == Index{commit});
     if (!node.applied.empty()) {
       const std::uint64_t first = node.applied.front().index.value();
-      check(node.applied == entries_of(leading, first - 1, commit),
+      check(node.applied == entries_of(leading, first - 1, commit), "raft.applied-once",
             "it applies the leader's entries");
     }
     node.forget_output();

@@ -4,6 +4,7 @@
 // 3b: random sequences of inputs to a leader, with any members and any inherited log.
 #include <testkit/catch.hpp>
 #include <testkit/raft/driven_node.hpp>
+#include <testkit/raft/played_follower.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/reach.hpp>
 #include <testkit/rule.hpp>
@@ -14,38 +15,10 @@ using namespace testkit::raft;
 
 // This test leaves out two states that need the rules of later tasks. Test 3c.70 covers a leader
 // whose own entries are not durable yet. Test 3d.63 covers a follower that needs compacted entries,
-// and 3b.73 checks the part of that case that belongs to 3b.
+// and 3b.73 checks the parts of both cases that belong to 3b.
 static const Reach leader_reach("3b leader", {"begin_leadership", "append_commands", "a heartbeat",
                                               "an agreement", "a refusal",
                                               "advance_commit after a change of members"});
-
-using LogTerms = std::vector<std::uint64_t>;  // the terms of a log's entries, by index
-
-// A correct follower that the test simulates. It has all entries up to the leader's base (the end
-// of the leader's snapshot), and knows that they are committed.
-struct PlayedFollower {
-  LogTerms terms;
-  bool hints_terms = true;
-  Index confirmed = {};  // the highest index in an acknowledgement that the leader has received
-
-  Message answer(const Message& it, std::uint64_t base) {
-    const std::uint64_t id = it.to.value();
-    const std::uint64_t after = it.log_index.value();
-    if (after >= terms.size()) return refuse(id, it.term.value(), after, {terms.size(), 0});
-    if (Term{terms[after]} != it.log_term) {
-      std::uint64_t first = after;
-      while (first - 1 > base && terms[first - 1] == terms[after]) --first;
-      return refuse(id, it.term.value(), after, {first, hints_terms ? terms[after] : 0});
-    }
-    for (const Entry& each : it.entries) {
-      const std::uint64_t index = each.index.value();
-      if (index < terms.size() && Term{terms[index]} == each.term) continue;
-      terms.resize(index);
-      terms.push_back(each.term.value());
-    }
-    return accept(id, it.term.value(), after + it.entries.size());
-  }
-};
 
 struct LeaderModel {
   DrivenNode node;
@@ -63,6 +36,8 @@ struct LeaderModel {
     config.message_entries_max = 1 + dice.size(300);
     config.message_bytes_max = dice.size(10'000);
     config.tells_commit_at_once = dice.one_in(2);
+    if (dice.one_in(12)) config.message_entries_max = UINT32_MAX;
+    if (dice.one_in(12)) config.message_bytes_max = UINT64_MAX;
     step(numbered("a message has at most ", config.message_entries_max) +
          numbered(" entries, and ", config.message_bytes_max) + " bytes");
     return config;
@@ -146,6 +121,7 @@ struct LeaderModel {
     REQUIRE(proposed.first == Index{terms.size()});
     terms.insert(terms.end(), commands.size(), node.term().value());
     REQUIRE(proposed.last == Index{terms.size() - 1});
+    REQUIRE(proposed.term == node.term());
   }
 
   void beat(Dice&) {
@@ -167,10 +143,24 @@ struct LeaderModel {
       return;
     }
     leader_reach.count(it.is_granted ? "an agreement" : "a refusal", *this);
-    Index& confirmed = followers.at(it.from).confirmed;
-    if (it.is_granted) confirmed = std::max(confirmed, it.log_index);
-    if (!it.is_granted) refusals.push_back(it);
+    PlayedFollower& follower = followers.at(it.from);
+    if (!it.is_granted) return deliver_refusal(it, follower);
+    follower.confirmed = std::max(follower.confirmed, it.log_index);
+    follower.is_probed = false;
     node->step(it);
+    node.expect_confirmed(it.from.value(), follower.confirmed.value());
+  }
+
+  // The contract: "Ignore a refusal at or below match_index. While a probe is out, also ignore
+  // refusals of every other place."
+  void deliver_refusal(const Message& it, PlayedFollower& follower) {
+    refusals.push_back(it);
+    const Index before = progress_of(node, it.from).next_index;
+    node->step(it);
+    const Index after = progress_of(node, it.from).next_index;
+    if (it.log_index <= follower.confirmed || (follower.is_probed && it.log_index + 1 != before))
+      check(after == before, "raft.progress", "an outdated refusal does not move next_index");
+    if (after < before) follower.is_probed = follower.is_probe_due = true;
   }
 
   void disturb(Dice& dice) {
@@ -243,12 +233,23 @@ struct LeaderModel {
     node->compact(index, Bytes());
   }
 
-  void check_limits(const Message& it) const {
+  // The contract: "A message with entries has as many as its limits allow."
+  void check_entries(const Message& it) {
+    PlayedFollower& follower = followers.at(it.to);
+    check(std::exchange(follower.is_probe_due, false) || !follower.is_probed, "raft.probe",
+          "after a probe, no more entries are sent until the peer has agreed");
+    const auto fits = [&](std::size_t entries, std::size_t size) {
+      return entries <= node.config().message_entries_max &&
+             size <= node.config().message_bytes_max;
+    };
     std::size_t bytes = 0;
     for (const Entry& each : it.entries) bytes += each.data.size();
-    check(it.entries.size() <= 1 || (it.entries.size() <= node.config().message_entries_max &&
-                                     bytes <= node.config().message_bytes_max),
-          "raft.few-messages", "a message keeps its limits");
+    check(it.entries.size() == 1 || fits(it.entries.size(), bytes), "raft.few-messages",
+          "a message keeps its limits");
+    const Index next = it.entries.back().index + 1;
+    if (next < Index{terms.size()})
+      check(!fits(it.entries.size() + 1, bytes + node->entry(next).data.size()),
+            "raft.full-messages", "a message with entries has as many as its limits allow");
   }
 
   // The contract: "Moves commit_index up to that index, if its entry is of current_term." A
@@ -257,7 +258,7 @@ struct LeaderModel {
   void compare() {
     node.pump();
     for (Message& it : node.sent()) {
-      check_limits(it);
+      if (!it.entries.empty()) check_entries(it);
       network.push_back(std::move(it));
     }
     Index held = commit;
@@ -267,6 +268,8 @@ struct LeaderModel {
     while (held < Index{terms.size() - 1} && members.agrees(has_next)) ++held;
     const Glance now = node.glance();
     if (Term{terms[held.value()]} == now.term) commit = held;
+    check(now.commit <= commit || now.commit > held, "raft.commit-own-term",
+          "an entry of an earlier term is not committed by counting its copies");
     check(now.commit == commit, "raft.commit-majority",
           "commit_index is the highest index of this term that a majority has confirmed");
     REQUIRE(now.last == At{terms.size() - 1, terms.back()}.entry());

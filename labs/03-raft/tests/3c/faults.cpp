@@ -49,6 +49,24 @@ bool is_no_lie(const Restored& found, const Restored& known) {
          std::equal(known.entries.begin(), known.entries.end(), found.entries.end() - behind);
 }
 
+// A disk may also lose a write, and show zeros in its place. That is not the end of the log.
+void check_zeroed_record(const std::string& name, std::uint64_t offset, std::uint64_t size) {
+  StoreTrial trial(make_small);
+  fill(trial);
+  trial.append(log(16, {3}));
+  trial.sync();
+  const std::string bytes(trial.disk.bytes(name));
+  for (std::uint64_t byte = offset; byte < offset + size; ++byte)
+    for (int bit = 0; bit < 8; ++bit)
+      if ((static_cast<unsigned char>(bytes.at(byte)) >> bit & 1) != 0)
+        trial.disk.flip(name, byte, bit);
+  trial.load();
+  if (trial.found && !are_equal(*trial.found, trial.model.now()))
+    broke_rule("the record at offset " + std::to_string(offset) + " of " + name +
+               " turned into zeros, and load() returned " + describe(*trial.found) +
+               " instead of " + describe(trial.model.now()));
+}
+
 }  // namespace
 
 TEST_CASE(
@@ -83,6 +101,13 @@ TEST_CASE(
   }
   CHECK(reported > 0);
   CHECK(unseen < tried / 2);
+  step("each synced record in turn is overwritten with zeros");
+  for (const std::string& name : whole.disk.names()) {
+    const std::string bytes(whole.disk.bytes(name));
+    for (std::uint64_t offset = 0; offset < bytes.size() && broken_rules() == 0; ++offset)
+      if (const auto record = patina::raft::read_record(bytes, offset))
+        check_zeroed_record(name, offset, record->size);
+  }
 }
 
 TEST_CASE("3c.30 A missing file is reported if the log needs it", "[3c.30]") {

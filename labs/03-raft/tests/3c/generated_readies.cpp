@@ -84,6 +84,10 @@ struct ReadyModel : DrawnState {
     ready_reach.count("waits_for_disk", *this);
     REQUIRE(noted_readies::waits_for_disk(*state, it) == waits);
     (waits ? state->outbox.after_persist : state->outbox.now).push_back(it);
+    if (!is_leaders || !waits) return;
+    step_about("raft.persist-before-send", "timeout_now waits for the leader's term too");
+    it.type = timeout_now;
+    REQUIRE(noted_readies::waits_for_disk(*state, it));
   }
 
   bool has_work() const {

@@ -98,6 +98,12 @@ struct SessionModel {
     command.value = std::string(size, index % 4 == 0 ? '\0' : 'v');
     command.expected = values.contains(command.key) ? values.at(command.key) : "";
     if (!command.expected.empty() && dice.one_in(2)) command.expected.back() = 'x';
+    if (command.operation == Operation::compare_and_swap && dice.one_in(3)) {
+      const std::string near = command.expected;
+      command.expected =
+          std::array{std::string(), near.substr(0, near.size() / 2), near + "v"}[dice.below(3)];
+      if (dice.one_in(2)) command.value = near;
+    }
     return command;
   }
 
@@ -155,7 +161,12 @@ struct SessionModel {
       stale.serial = Serial{command.serial.value() - 1 - dice.size(command.serial.value() - 2)};
       return expect(tell_and_run("a stale command", stale), {Outcome::stale, "", {}}, false);
     }
-    if (age == 1) return expect(tell_and_run("a repeated command", command), answer, false);
+    if (age == 1) {
+      // Only the serial tells that a command is repeated, so the rest of it may differ.
+      Command again = dice.one_in(3) ? draw_command(dice, command) : command;
+      again.serial = command.serial;
+      return expect(tell_and_run("a repeated command", again), answer, false);
+    }
     command = draw_command(dice, command);
     const Answer got = tell_and_run(name_of(command.operation), command);
     answer = effect_of(command);

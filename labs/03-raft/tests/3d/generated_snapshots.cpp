@@ -170,6 +170,7 @@ struct SnapshotModel {
   void check_mail() {
     for (const Message& it : node.sent()) {
       if (it.type != MessageType::append_response) continue;
+      const RuleScope scope("raft.install");
       REQUIRE(!answers_due.empty());
       const auto [low, high] = answers_due.front();
       answers_due.pop_front();

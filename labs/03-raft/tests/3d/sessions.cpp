@@ -115,6 +115,23 @@ TEST_CASE("3d.12 Equal states give equal snapshots, whether they were applied or
     REQUIRE((part.snapshot() == all.snapshot()));
     if (n % 10 == 0) REQUIRE(part.restore(all.snapshot()));
   }
+  step("two stores get the same keys in opposite orders, and one of them also erases a key");
+  KvMachine ascending;
+  KvMachine descending;
+  KvLog up(ascending);
+  KvLog down(descending);
+  const std::uint64_t writer = up.open();
+  down.open();
+  for (std::uint64_t n = 1; n <= 40; ++n) {
+    up(put(writer, n, std::to_string(n), "v"));
+    down(put(writer, n, std::to_string(41 - n), "v"));
+  }
+  up(put(writer, 41, "gone", "v"));
+  up(erase(writer, 42, "gone"));
+  down(put(writer, 41, "1", "other"));
+  down(put(writer, 42, "1", "v"));
+  for (KvLog* const each : {&up, &down}) (*each)(get(writer, 43, "1"));
+  CHECK((ascending.snapshot() == descending.snapshot()));
 }
 
 TEST_CASE("3d.13 A restore is all or nothing", "[3d.13]") {

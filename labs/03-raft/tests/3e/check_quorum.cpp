@@ -108,6 +108,14 @@ TEST_CASE(
   node.become_follower_of(2, 1);
   node.receive(no_vote(3, 2));
   CHECK(node.answer(vote_request(3, 2)).is_granted);
+  step("a node whose leader is silent gives a vote, which restarts its wait, and is asked again");
+  Config config = node.config();
+  config.election_ticks_max = 1000;
+  Solo patient(config);
+  patient.become_follower_of(2, 1);
+  patient.tick(config.election_ticks_min);
+  patient.receive(vote_request(3, 1));
+  CHECK(patient.receive(vote_request(3, 2)).size() == 1);
 }
 
 TEST_CASE(

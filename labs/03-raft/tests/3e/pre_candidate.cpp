@@ -59,6 +59,11 @@ TEST_CASE("3e.45 A pre-vote is granted whatever the node's vote is, and the node
   node.sent();
   CHECK(node.answer(pre_vote_request(3, 5, {1, 4})).is_granted);
   CHECK(node.role() == Role::pre_candidate);
+  step_about("raft.who-restarts-the-wait", "another node refuses a pre-vote after 6 of 10 ticks");
+  Solo other = punctual();
+  other.tick(6);
+  other.receive(pre_vote_request(2, 5));
+  CHECK(other.tick_until(Role::pre_candidate) == 4);
 }
 
 TEST_CASE("3e.46 A pre-candidate without support asks again after a whole wait, and not before",

@@ -122,6 +122,17 @@ TEST_CASE(
   step("node 2 echoes the round, but has only entry 1");
   node.receive(accept(2, 1, 1));
   CHECK(node.reads == std::vector<patina::raft::ReadState>{{7, Index{1}, false}});
+  step("after another leader has sent a read's round, entry 2 is committed, but not applied");
+  Solo slow = reading_leader(3);
+  slow.is_machine_slow = true;
+  slow.propose("x");
+  const std::uint64_t old_round = round_to(slow, 2);
+  slow->read_index(8);
+  slow.pump();
+  slow.receive(echo(slow, 2, old_round));
+  step("node 3 echoes the read's round; the read needs only entry 1");
+  slow.receive(accept(3, 1, 1));
+  CHECK(slow.reads == std::vector<patina::raft::ReadState>{{8, Index{1}, false}});
 }
 
 TEST_CASE("3e.42 A candidate refuses reads too, and a refused read has its context and no index",

@@ -6,6 +6,7 @@
 #include <testkit/raft/changing.hpp>
 #include <testkit/raft/drawn_cluster.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/raft/slow_machine.hpp>
 #include <testkit/reach.hpp>
 #include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
@@ -62,6 +63,7 @@ struct MemberModel {
         history(1, Position{0, drawn_members(dice)}),
         node(Config{.id = self, .configuration = members(), .features = changing()}) {
     step("node " + to_string(self) + " starts with" + quoted_members(members()));
+    draw_machine_speed(dice, node);
     hear({});  // The node learns the term with which the model begins.
   }
 
@@ -152,6 +154,7 @@ struct MemberModel {
   void compact(Dice&) {
     follower_reach.count("compact", *this);
     step(numbered("the node compacts up to entry ", commit));
+    apply_committed(node);
     node->compact(Index{commit}, Bytes("state"));
   }
 
@@ -160,7 +163,7 @@ struct MemberModel {
     if (dice.one_in(2)) commit = node.glance().base.index.value();
     step(numbered("the node restarts, and its disk says commit ", commit));
     node.disk.hard_state.commit = Index{commit};
-    node = Solo(node.config(), node.disk);
+    restart_from_disk(node);
     hear({});
   }
 
@@ -177,6 +180,22 @@ struct MemberModel {
     step(numbered("a snapshot of entry ", commit) + quoted_members(end.members) +
          (replaces_log ? " replaces the log" : " arrives, which matches the log"));
     node.receive(install(2, term, snapshot({commit, end.term}, end.members, "state")));
+  }
+
+  // What a node still believes about a lost configuration shows only if it stands or leads before
+  // the next one arrives. Random operations seldom come in this order.
+  void lose_configuration(Dice& dice) {
+    for (std::size_t left = 1 + dice.below(2); left > 0; --left) {
+      add_commands(dice);
+      compare();
+      add_configuration(dice);
+      compare();
+    }
+    const std::array ways = {&MemberModel::install_snapshot, &MemberModel::replace_entries,
+                             &MemberModel::undo_change};
+    (this->*ways[dice.below(ways.size())])(dice);
+    compare();
+    time_out(dice);
   }
 
   void time_out(Dice& dice) {
@@ -260,4 +279,6 @@ TEST_CASE("3f.44 However configurations come and go, a node follows, stands and 
       {&M::add_commands, &M::add_configuration, &M::commit_entries, &M::replace_entries,
        &M::undo_change, &M::compact, &M::restart, &M::install_snapshot, &M::time_out},
       8000, Shrink::numbers);
+  if (broken_rules() > 0) return;
+  check_sequences<M>({&M::lose_configuration, &M::compact, &M::restart}, 600, Shrink::numbers);
 }

@@ -6,6 +6,7 @@
 #include <testkit/raft/changing.hpp>
 #include <testkit/raft/drawn_cluster.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/raft/slow_machine.hpp>
 #include <testkit/rule.hpp>
 
 #include <optional>
@@ -26,13 +27,6 @@ const Reach change_reach("3f leader",
                          {{"an answer of an earlier session",
                            "no entry of its term is committed"}});
 
-// Check-quorum is off, so that peers may stay silent.
-Features only_membership() {
-  Features features = patina::raft::features_up_to('d');
-  features.membership = true;
-  return features;
-}
-
 struct ChangeModel {
   struct Member {
     Index match;
@@ -51,7 +45,10 @@ struct ChangeModel {
   std::set<NodeId> just_removed;
   std::map<NodeId, std::set<std::uint64_t>> old_sessions;
 
-  explicit ChangeModel(Dice& dice) : node(draw_voter(dice, nodes, only_membership())) { elect(); }
+  explicit ChangeModel(Dice& dice) : node(draw_voter(dice, nodes, only_membership())) {
+    draw_machine_speed(dice, node);
+    elect();
+  }
 
   bool is_busy() const { return commit < no_op || commit < changed_at || members.is_joint(); }
 
@@ -118,7 +115,7 @@ struct ChangeModel {
     hear_new_leader(node, kept, entries, commit);
     if (dice.one_in(3)) {
       step("the node restarts");
-      node = Solo(node.config(), node.disk);
+      restart_from_disk(node);
     }
     elect();
   }
@@ -217,6 +214,7 @@ struct ChangeModel {
   void compact(Dice&) {
     change_reach.count("compact", *this);
     step("it compacts up to entry " + to_string(commit));
+    apply_committed(node);
     node->compact(commit, Bytes("state"));
   }
 

@@ -69,6 +69,13 @@ TEST_CASE(
   busy.propose("x");
   for (const std::uint64_t other : {2, 3}) busy.receive(accept(other, term.value(), entry));
   CHECK(busy.role() == Role::follower);
+  step_about("raft.read-refused", "a read waits while a third leader's removal is committed");
+  Solo asked = leader_left_out();
+  agree(asked, {2});
+  asked->read_index(7);
+  asked.pump();
+  agree(asked, {3});
+  CHECK(asked.reads == std::vector<patina::raft::ReadState>{{7, Index{}, true}});
 }
 
 TEST_CASE(

@@ -54,6 +54,13 @@ TEST_CASE(
   other.become_leader();
   agree(other, {2});
   CHECK(ask(other, with_learners(voters_up_to(3), {5})).refusal == Refusal::none);
+  step("a snapshot of entry 2 replaces a log with a configuration at entry 5; then the node leads");
+  Solo third = Solo::with(1, 3, changing(), 1, raft::log(1, {1, 1, 1, 1}));
+  third.receive(append(2, 1, {4, 1}, {configured(5, 1, with_learners(voters_up_to(3), {4}))}));
+  third.receive(install(3, 2, snapshot({2, 2}, voters_up_to(3), "state")));
+  third.become_leader();
+  agree(third, {2});
+  CHECK(ask(third, with_learners(voters_up_to(3), {5})).refusal == Refusal::none);
 }
 
 TEST_CASE(

@@ -60,7 +60,8 @@ TEST_CASE(
     "[3f.38]") {
   patina::raft::State state = with_sessions();
   state.role = Role::leader;
-  for (Message reply : {accept(2, 1, 1), refuse(2, 1, 1, {1, 0})}) {
+  for (Message reply :
+       {accept(2, 1, 1), refuse(2, 1, 1, {1, 0}), message(MessageType::chunk_response, 2, 1)}) {
     for (const std::uint64_t session : {0, 4, 5, 6}) {
       step("the peer's session is 5; this answer has " + std::to_string(session) + ": " +
            describe(reply));

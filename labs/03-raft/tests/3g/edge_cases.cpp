@@ -31,6 +31,10 @@ TEST_CASE("3g.33 Adding, counting and freeing get no slower in a larger window",
     });
     meter.all("free all messages", [&] { sent.free_to(Index{2 * size}); });
     REQUIRE(counted == 2 * size * size);
+    meter.each("add one message to the emptied window, and clear it", [&](std::uint64_t i) {
+      sent.add(Index{2 * size + i + 1}, 1);
+      sent.clear();
+    });
     patina::raft::Inflights brimming;
     const std::uint64_t held = std::bit_floor(size);
     for (std::uint64_t last = 1; last <= held; ++last) brimming.add(Index{last}, 1);

@@ -86,7 +86,8 @@ struct FlowModel {
     node.tick();
     for (auto& [id, peer] : peers) {
       const std::vector<Message> sent = node.sent_to(id.value());
-      check(!sent.empty(), "node " + to_string(id) + " gets a message with each heartbeat");
+      check(!sent.empty(), "raft.window",
+            "node " + to_string(id) + " gets a message with each heartbeat");
       for (const Message& each : sent) peer.post(node, each, true);
     }
   }

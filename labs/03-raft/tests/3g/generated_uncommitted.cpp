@@ -7,6 +7,7 @@
 #include <testkit/raft/drawn_cluster.hpp>
 #include <testkit/raft/flowing.hpp>
 #include <testkit/raft/print.hpp>
+#include <testkit/raft/slow_machine.hpp>
 
 using namespace testkit;
 using namespace testkit::raft;
@@ -29,7 +30,10 @@ struct RoomModel {
   Index inherited;  // the last entry that the leader inherited from earlier terms
   std::uint64_t uncommitted_bytes = 0;
 
-  explicit RoomModel(Dice& dice) : node(draw_limit(dice)) { win_next_election(node); }
+  explicit RoomModel(Dice& dice) : node(draw_limit(dice)) {
+    draw_machine_speed(dice, node);
+    win_next_election(node);
+  }
 
   std::uint64_t limit() const { return node.config().uncommitted_bytes_max; }
 
@@ -82,6 +86,7 @@ struct RoomModel {
 
   void compact(Dice&) {
     room_reach.count("compact", *this);
+    apply_committed(node);
     step("the leader compacts up to entry " + to_string(node.glance().applied));
     node->compact(node.glance().applied, Bytes("state"));
   }
@@ -102,7 +107,7 @@ struct RoomModel {
     hear_new_leader(node, kept, {added}, commit);
     if (dice.one_in(3)) {
       step("the node restarts");
-      node = Solo(node.config(), node.disk);
+      restart_from_disk(node);
     }
     step("the node is elected again");
     win_next_election(node);

@@ -31,6 +31,15 @@ TEST_CASE("3g.01 The window counts the messages and bytes that are not answered 
   sent.free_to(Index{9});
   CHECK(sent.is_empty());
   CHECK(sent.bytes() == 0);
+  step("an index and a size that need more than 32 bits");
+  constexpr std::uint64_t large = std::uint64_t{1} << 32;
+  sent.add(Index{large + 10}, large);
+  sent.add(Index{large + 11}, 1);
+  sent.free_to(Index{large + 9});
+  sent.free_to(Index{11});
+  CHECK(sent.bytes() == large + 1);
+  sent.free_to(Index{large + 10});
+  CHECK(sent.bytes() == 1);
 }
 
 TEST_CASE(

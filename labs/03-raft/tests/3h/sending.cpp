@@ -184,8 +184,10 @@ TEST_CASE("3h.21 Answers about another snapshot, or about too many bytes, cause 
   Solo node = sending_leader(4);
   const Message first = first_piece(node);
   Message other = has(3, first, 4);
-  other.log_index = Index{5};
-  CHECK(pieces(node.receive(other)) == std::vector<Message>{});
+  for (const std::uint64_t index : {5, 7}) {
+    other.log_index = Index{index};
+    CHECK(pieces(node.receive(other)) == std::vector<Message>{});
+  }
   CHECK(pieces(node.receive(has(3, first, 11))) == std::vector<Message>{});
   CHECK(pieces(node.receive(has(3, first, UINT64_MAX))) == std::vector<Message>{});
   step("an answer from a node that is sent no snapshot");

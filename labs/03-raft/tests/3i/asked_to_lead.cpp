@@ -42,6 +42,12 @@ TEST_CASE("3i.07 A follower that is asked to lead stands at once, without a pre-
   const std::vector<Message> again = node.sent(MessageType::request_vote);
   REQUIRE(again.size() == 2);
   for (const Message& message : again) CHECK(!message.is_transfer);
+  step("another follower is asked while its host has yet to write and apply its entries");
+  Solo busy(leasing_config(3));
+  busy.is_written_at_once = false;
+  busy.receive(append(2, 4, {}, raft::log(1, {4, 4}), 1));
+  busy.receive(timeout_now(2, 4));
+  CHECK(busy.role() == Role::candidate);
 }
 
 TEST_CASE("3i.08 Only a voter that is a follower in this term can be asked to lead", "[3i.08]") {

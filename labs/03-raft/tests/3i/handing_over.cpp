@@ -154,4 +154,18 @@ TEST_CASE("3i.28 The successor needs the whole log, not only the committed entri
   CHECK(proposed.first == Index{0});
   node.tick();
   CHECK(node.sent(MessageType::timeout_now) == std::vector<Message>{});
+  for (const bool has_entry : {false, true}) {
+    step(std::string("another leader hands over before its disk has entry 2, which node 3 ") +
+         (has_entry ? "has" : "lacks"));
+    Solo writing = leasing_leader(3);
+    writing.is_written_at_once = false;
+    writing.propose("x");
+    Ready unwritten = writing.ready();
+    writing.receive(accept(3, 1, has_entry ? 2 : 1));
+    REQUIRE(writing->transfer(NodeId{3}).is_taken());
+    writing.finish(unwritten);
+    writing.is_written_at_once = true;
+    writing.pump();
+    CHECK(writing.sent(MessageType::timeout_now).size() == (has_entry ? 1U : 0U));
+  }
 }

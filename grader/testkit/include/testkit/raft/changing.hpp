@@ -23,6 +23,13 @@ namespace testkit::raft {
 
 inline Features changing() { return patina::raft::features_up_to('f'); }
 
+// Check-quorum is off, so that peers may stay silent.
+inline Features only_membership() {
+  Features features = patina::raft::features_up_to('d');
+  features.membership = true;
+  return features;
+}
+
 inline Configuration with_learners(Configuration configuration,
                                    const std::vector<std::uint64_t>& learners) {
   configuration.learners = voters(learners).voters;

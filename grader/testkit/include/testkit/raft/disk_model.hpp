@@ -171,7 +171,10 @@ struct DiskModel {
   // Checks whether a message of this type is held back until the disk write has finished. The rule
   // is: "Messages wait as in 3c, but the term counts only once it is on disk."
   void check_waiting(MessageType type, bool waits) const {
-    if (patina::raft::waits_for_write(log.state, message(type, 1, term())) == waits) return;
+    const auto is_right = [&](bool is_granted) {
+      return patina::raft::waits_for_write(log.state, answer(type, 1, term(), is_granted)) == waits;
+    };
+    if (is_right(false) && is_right(true)) return;
     check(false, "raft.async-says-what-is-written",
           std::string(name_of(type)) + (waits ? " waits for the disk" : " does not wait") +
               (term_writer > confirmed ? " while the term is not on disk"

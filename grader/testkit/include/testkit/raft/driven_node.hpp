@@ -36,7 +36,9 @@ class DrivenNode : public Solo {
 
   void restart(const Restored& restored) {
     const Configuration in_use = members();
+    const bool is_slow = is_machine_slow;
     *this = DrivenNode(config(), restored);
+    is_machine_slow = is_slow;
     rules_->use_configuration(in_use);
     at_restart_ = glance();
   }

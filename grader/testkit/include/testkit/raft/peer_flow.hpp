@@ -84,9 +84,9 @@ struct PeerFlow {
   // Returns true iff the rejection is not out of date, so that the leader must act on it.
   bool take_refusal(Solo& node, const Message& reply) {
     const Index index = reply.log_index;
-    // Two rejections are not delivered, because the contract does not say how to treat them: one
-    // for an index at or after `next`, and one for an earlier probe while `may_probe_again` is set.
-    if (index >= next) return false;
+    // The contract lets a leader act on two rejections or ignore them, so they are not delivered:
+    // one at or after `next` outside a probe, and one of an earlier probe if `may_probe_again`.
+    if (index >= next && !is_probe_out) return false;
     if (may_probe_again && index + 1 != next) return false;
     const bool counts = index > match && (!is_probe_out || index + 1 == next);
     flow_reach.count(counts ? "a refusal" : "a refusal that is out of date", kinds(node));

@@ -17,6 +17,7 @@
 //   node.applied                            entries in the order in which it handed them out
 //   node.is_written_at_once = false         then ready() and finish() play the disk (3c)
 //   node.apply(ready)                       before finish(), as a host may with several out (3h)
+//   node.is_machine_slow = true             then only the test reports entries as applied
 // While is_written_at_once all that a node wants written is on disk at once, and applied at once.
 //
 // The mailbox holds what was sent and not taken out, in order. A helper that plays others leaves it
@@ -86,6 +87,7 @@ class Solo {
   void apply(const Ready& ready);  // and finish() then does not
 
   bool is_written_at_once = true;
+  bool is_machine_slow = false;
   std::vector<Entry> applied;
   std::vector<patina::raft::ReadState> reads;
   patina::raft::SnapshotPtr installed;  // the newest
