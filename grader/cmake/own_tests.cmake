@@ -11,6 +11,7 @@
 #   engines_tests   lab 04
 #   asio_tests      lab 02's adaptor for asio
 #   locks_tests     what the reference solution of 2g does beyond its contract
+#   values_tests    the reference solutions of labs 01 and 02 with unusual types of value
 #   resp_net_tests  the network side of lab 05's server: RESP, TCP and TLS, HTTP, and observability
 #   campaign_tests  a simulated cluster under faults: the only test of the server that a plain ./test runs
 #   cluster_tests   campaign_tests, and the rest of lab 05
@@ -125,6 +126,9 @@ endif()
 
 set(tests "${CMAKE_SOURCE_DIR}/grader/tests/labs/reference_locks.cpp")
 patina_given_tests(locks_tests patina_02_solutions_on_solutions testkit_explore)
+
+set(tests "${CMAKE_SOURCE_DIR}/grader/tests/labs/reference_values.cpp")
+patina_given_tests(values_tests patina_02_solutions_on_solutions)
 
 patina_take_tests("05-cluster/(server/(net|resp|http|observability)|apps/patina/(node|offload))/")
 if(PATINA_ASIO_HEADERS AND OpenSSL_FOUND)

@@ -60,6 +60,10 @@ def test_the_locks_of_the_reference_beyond_their_points(run, build):
     run("timeout", 60, build("locks_tests") / "locks_tests")
 
 
+def test_the_reference_with_unusual_values(run, build):
+    run("timeout", 60, build("values_tests") / "values_tests")
+
+
 @pytest.mark.parametrize("lab", [folder[:2] for folder in LABS])
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_value_in_a_check_can_be_printed(root, run, kind, lab):

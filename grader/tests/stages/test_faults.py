@@ -27,6 +27,7 @@ PROGRAMS = {
     "engines_tests": ("engines", "labs/04-mvcc/given/storage/tests/memory_test.cpp"),
     "asio_tests": ("asio-adaptor", "labs/02-concurrency/given/async/tests/asio_test.cpp"),
     "locks_tests": ("solution-stretch", "grader/tests/labs/reference_locks.cpp"),
+    "values_tests": ("solution-stretch", "grader/tests/labs/reference_values.cpp"),
     "resp_net_tests": ("resp-and-net", "labs/05-cluster/server/http/tests/http_test.cpp"),
     "campaign_tests": ("cluster-campaign", "labs/05-cluster/server/node/tests/faults_campaign_test.cpp"),
     "cluster_tests": ("cluster-beyond", "labs/05-cluster/server/raftstore/tests/reads_test.cpp"),

@@ -32,6 +32,7 @@
 #include <cstdint>
 #include <deque>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <source_location>
 #include <utility>

@@ -87,6 +87,7 @@ class Borrow {
   // The value. REQUIRES: it lives. Otherwise this asserts, and blames the line of the reset() that
   // destroyed the value. If the value died in another way (a scope ended, the Owner was assigned
   // to), C++ does not tell the line, and the assertion blames the line where this Borrow was taken.
+  // If later values were made and reset since that reset(), the assertion may blame any line.
   T& operator*() const {
     not_implemented("1d", "give access to the referent, if it lives");
   }

@@ -31,6 +31,7 @@
 #include <cstdint>
 #include <functional>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <source_location>
 #include <string>
@@ -118,7 +119,8 @@ class [[nodiscard]] Ref {
   friend class RefCell;
   friend struct RefAccess;
 
-  Ref(const U& part, Lease<Count, +1> lease) noexcept : part_(&part), lease_(std::move(lease)) {}
+  Ref(const U& part, Lease<Count, +1> lease) noexcept
+      : part_(std::addressof(part)), lease_(std::move(lease)) {}
 
   const U* part_;
   Lease<Count, +1> lease_;
@@ -157,7 +159,8 @@ class [[nodiscard]] RefMut {
   friend class RefCell;
   friend struct RefAccess;
 
-  RefMut(U& part, Lease<Count, -1> lease) noexcept : part_(&part), lease_(std::move(lease)) {}
+  RefMut(U& part, Lease<Count, -1> lease) noexcept
+      : part_(std::addressof(part)), lease_(std::move(lease)) {}
 
   U* part_;
   Lease<Count, -1> lease_;

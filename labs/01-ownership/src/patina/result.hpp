@@ -327,18 +327,18 @@ class [[nodiscard]] Result {
   template <class Safe, class Risky>
   static void cross(Safe& safe, Risky& risky_target, Risky& risky, Safe& safe_target) {
     Safe aside(std::move(safe));
-    std::destroy_at(&safe);
+    std::destroy_at(std::addressof(safe));
     begin_or_restore(risky_target, std::move(risky), safe, aside);
-    std::destroy_at(&risky);  // a moved-from object must still be destroyed
-    std::construct_at(&safe_target, std::move(aside));
+    std::destroy_at(std::addressof(risky));  // a moved-from object must still be destroyed
+    std::construct_at(std::addressof(safe_target), std::move(aside));
   }
 
   template <class Fresh, class Source, class Old>
   static void begin_or_restore(Fresh& fresh, Source&& source, Old& old, Old& aside) {
     try {
-      std::construct_at(&fresh, std::forward<Source>(source));
+      std::construct_at(std::addressof(fresh), std::forward<Source>(source));
     } catch (...) {
-      std::construct_at(&old, std::move(aside));
+      std::construct_at(std::addressof(old), std::move(aside));
       throw;
     }
   }

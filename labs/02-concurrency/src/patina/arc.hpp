@@ -142,7 +142,7 @@ class Arc {
   }
 
   // returns true iff both own the same value, not only equal values
-  friend bool ptr_eq(const Arc& left, const Arc& right) { return &*left == &*right; }
+  friend bool ptr_eq(const Arc& left, const Arc& right) { return left.live() == right.live(); }
 
  private:
   friend class ArcWeak<T, Count>;

@@ -21,6 +21,7 @@
 //   - if a child throws, all others are asked to stop; each ends in its own way and time;
 //   - join waits for every child, also for those that are spawned meanwhile, and also after a child
 //     has failed. So no child still uses the scope's variables when the exception leaves it;
+//   - only one join waits at a time. After a join has thrown, the scope may only be destroyed;
 //   - the destructor of the scope cancels all running children at once. They are gone before any
 //     object that was declared before the scope, so they may borrow these objects.
 //

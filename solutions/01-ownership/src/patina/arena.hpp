@@ -32,6 +32,7 @@
 #include <cstdint>
 #include <deque>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <source_location>
 #include <utility>
@@ -141,7 +142,7 @@ class Arena {
     // BEGIN SOLUTION(1d)
     // STUB: not_implemented("1d", "find the value of a handle");
     Slot* const slot = find(handle, where);
-    return slot == nullptr ? nullptr : &*slot->value;
+    return slot == nullptr ? nullptr : std::addressof(*slot->value);
     // END SOLUTION
   }
   const T* get(HandleType handle,
@@ -149,7 +150,7 @@ class Arena {
     // BEGIN SOLUTION(1d)
     // STUB: not_implemented("1d", "find the value of a handle, const");
     const Slot* const slot = find(handle, where);
-    return slot == nullptr ? nullptr : &*slot->value;
+    return slot == nullptr ? nullptr : std::addressof(*slot->value);
     // END SOLUTION
   }
 

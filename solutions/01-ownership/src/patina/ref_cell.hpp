@@ -31,6 +31,7 @@
 #include <cstdint>
 #include <functional>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <source_location>
 #include <string>
@@ -125,7 +126,7 @@ class [[nodiscard]] Ref {
   const U* operator->() const& {
     // BEGIN SOLUTION(1c)
     // STUB: not_implemented("1c", "give access to a member of the value that is read");
-    return &**this;
+    return std::addressof(**this);
     // END SOLUTION
   }
   // Deleted for a temporary guard, const or not: in `auto& r = *cell.borrow();` the borrow would
@@ -155,7 +156,8 @@ class [[nodiscard]] Ref {
   friend class RefCell;
   friend struct RefAccess;
 
-  Ref(const U& part, Lease<Count, +1> lease) noexcept : part_(&part), lease_(std::move(lease)) {}
+  Ref(const U& part, Lease<Count, +1> lease) noexcept
+      : part_(std::addressof(part)), lease_(std::move(lease)) {}
 
   const U* part_;
   Lease<Count, +1> lease_;
@@ -180,7 +182,7 @@ class [[nodiscard]] RefMut {
   U* operator->() const& {
     // BEGIN SOLUTION(1c)
     // STUB: not_implemented("1c", "give access to a member of the value that is changed");
-    return &**this;
+    return std::addressof(**this);
     // END SOLUTION
   }
   // Deleted for a temporary guard, as in Ref.
@@ -209,7 +211,8 @@ class [[nodiscard]] RefMut {
   friend class RefCell;
   friend struct RefAccess;
 
-  RefMut(U& part, Lease<Count, -1> lease) noexcept : part_(&part), lease_(std::move(lease)) {}
+  RefMut(U& part, Lease<Count, -1> lease) noexcept
+      : part_(std::addressof(part)), lease_(std::move(lease)) {}
 
   U* part_;
   Lease<Count, -1> lease_;

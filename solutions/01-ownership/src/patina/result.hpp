@@ -144,7 +144,7 @@ class [[nodiscard]] Result {
   ~Result() {
     // BEGIN SOLUTION(1e)
     // STUB: not_implemented("1e", "destroy the half that is held");
-    has_value_ ? std::destroy_at(&value_) : std::destroy_at(&error_);
+    has_value_ ? std::destroy_at(std::addressof(value_)) : std::destroy_at(std::addressof(error_));
     // END SOLUTION
   }
 
@@ -289,7 +289,7 @@ class [[nodiscard]] Result {
   Reference emplace(Arguments&&... arguments) noexcept {
     // BEGIN SOLUTION(1e)
     // STUB: not_implemented("1e", "destroy what is held and make a value in its place");
-    has_value_ ? std::destroy_at(&value_) : std::destroy_at(&error_);
+    has_value_ ? std::destroy_at(std::addressof(value_)) : std::destroy_at(std::addressof(error_));
     begin_value(std::forward<Arguments>(arguments)...);
     if constexpr (!std::is_void_v<T>) return value_;
     // END SOLUTION
@@ -401,12 +401,12 @@ class [[nodiscard]] Result {
   // STUB:
   template <class... Arguments>
   void begin_value(Arguments&&... arguments) {
-    std::construct_at(&value_, std::forward<Arguments>(arguments)...);
+    std::construct_at(std::addressof(value_), std::forward<Arguments>(arguments)...);
     has_value_ = true;
   }
   template <class... Arguments>
   void begin_error(Arguments&&... arguments) {
-    std::construct_at(&error_, std::forward<Arguments>(arguments)...);
+    std::construct_at(std::addressof(error_), std::forward<Arguments>(arguments)...);
     has_value_ = false;
   }
 
@@ -436,15 +436,15 @@ class [[nodiscard]] Result {
   template <class Old, class Fresh, class Source>
   static void change(Old& old, Fresh& fresh, Source&& source) {
     if constexpr (std::is_nothrow_constructible_v<Fresh, Source>) {
-      std::destroy_at(&old);
-      std::construct_at(&fresh, std::forward<Source>(source));
+      std::destroy_at(std::addressof(old));
+      std::construct_at(std::addressof(fresh), std::forward<Source>(source));
     } else if constexpr (std::is_nothrow_move_constructible_v<Fresh>) {
       Fresh ready(std::forward<Source>(source));
-      std::destroy_at(&old);
-      std::construct_at(&fresh, std::move(ready));
+      std::destroy_at(std::addressof(old));
+      std::construct_at(std::addressof(fresh), std::move(ready));
     } else {
       Old aside(std::move(old));
-      std::destroy_at(&old);
+      std::destroy_at(std::addressof(old));
       begin_or_restore(fresh, std::forward<Source>(source), old, aside);
     }
   }
@@ -454,18 +454,18 @@ class [[nodiscard]] Result {
   template <class Safe, class Risky>
   static void cross(Safe& safe, Risky& risky_target, Risky& risky, Safe& safe_target) {
     Safe aside(std::move(safe));
-    std::destroy_at(&safe);
+    std::destroy_at(std::addressof(safe));
     begin_or_restore(risky_target, std::move(risky), safe, aside);
-    std::destroy_at(&risky);  // a moved-from object must still be destroyed
-    std::construct_at(&safe_target, std::move(aside));
+    std::destroy_at(std::addressof(risky));  // a moved-from object must still be destroyed
+    std::construct_at(std::addressof(safe_target), std::move(aside));
   }
 
   template <class Fresh, class Source, class Old>
   static void begin_or_restore(Fresh& fresh, Source&& source, Old& old, Old& aside) {
     try {
-      std::construct_at(&fresh, std::forward<Source>(source));
+      std::construct_at(std::addressof(fresh), std::forward<Source>(source));
     } catch (...) {
-      std::construct_at(&old, std::move(aside));
+      std::construct_at(std::addressof(old), std::move(aside));
       throw;
     }
   }

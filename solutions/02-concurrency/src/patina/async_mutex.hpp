@@ -145,7 +145,7 @@ class [[nodiscard]] AsyncGuard {
     PATINA_ASSERT(mutex_ != nullptr, "a guard that was moved from guards nothing");
     return mutex_->value_.write();
   }
-  T* operator->() const { return &**this; }
+  T* operator->() const { return std::addressof(**this); }
 
  private:
   friend class AsyncMutex<T>;

@@ -20,7 +20,7 @@
 //   - flush() hands over the deferred calls, and this also happens by itself from time to time:
 //     while guards come and go, fewer than 1000 deferred calls wait. flush() never waits for a
 //     thread: if a thread stays pinned for long, few calls are due. The bound of 1000 holds for up
-//     to eight guards at a time, since each guard may keep some calls of its own;
+//     to four guards at a time, since each guard may keep some calls of its own;
 //   - guards may be nested in one thread, and a deferred call may pin, defer and flush again.
 //
 // How: the epoch is a number that only grows. Each guard stores the epoch that it has seen. The

@@ -21,6 +21,8 @@
 //     from working;
 //   - the frame of a task is destroyed as soon as it ends or is cancelled, by the executor's
 //     thread. A task that is cancelled during its own poll ends after this poll;
+//   - the destructor of a future may wake tasks, and drop or detach handles. An executor need not
+//     support a destructor that spawns a task or polls a handle;
 //   - destroying the executor cancels every task. Wakers may outlive it.
 //
 // Cost: spawning, waking and ending a task never search all tasks. Ended tasks do not pile up.

@@ -32,6 +32,7 @@
 #include <concepts>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <type_traits>
 #include <utility>
@@ -116,7 +117,7 @@ class OnceCell {
   const T* get() const {
     // BEGIN SOLUTION(2g)
     // STUB: not_implemented("2g", "give the value, or null if there is none yet");
-    return once_.is_done() ? &*value_.read() : nullptr;
+    return once_.is_done() ? std::addressof(*value_.read()) : nullptr;
     // END SOLUTION
   }
 

@@ -32,6 +32,7 @@
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <concepts>
 #include <cstddef>
 #include <functional>
 #include <type_traits>
@@ -51,7 +52,8 @@ struct Run {
 
 // May be copied at will, and cheaply. Given.
 template <class T>
-inline constexpr bool is_plain = std::is_trivially_copyable_v<T> && sizeof(T) <= 16;
+inline constexpr bool is_plain =
+    std::is_trivially_copyable_v<T> && std::semiregular<T> && sizeof(T) <= 16;
 
 // Up to this number of items count as few. Given.
 inline constexpr std::size_t few_items = 20;

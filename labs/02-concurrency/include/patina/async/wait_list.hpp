@@ -15,6 +15,7 @@
 
 #include <patina/async/frame_pool.hpp>
 #include <patina/async/waker.hpp>
+#include <patina/base/assert.hpp>
 
 namespace patina {
 
@@ -41,7 +42,10 @@ class WaitList {
   }
   // REQUIRES: `item` is in this list.
   void remove(Item& item) noexcept {
-    (item.wait_previous == nullptr ? first_ : item.wait_previous->wait_next) = item.wait_next;
+    Item*& link = item.wait_previous == nullptr ? first_ : item.wait_previous->wait_next;
+    PATINA_ASSERT(link == &item,
+                  "what is removed from a WaitList is still in it (read has_come under the lock)");
+    link = item.wait_next;
     (item.wait_next == nullptr ? last_ : item.wait_next->wait_previous) = item.wait_previous;
   }
 

@@ -28,6 +28,7 @@
 #include <patina/rt/clock.hpp>
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <type_traits>
 #include <utility>
@@ -127,7 +128,7 @@ class SendCase final : public OfferCase<T, End::sender> {
   }
 
  private:
-  void prepare(Offer<T>& offer) override { offer.outgoing = &message_; }
+  void prepare(Offer<T>& offer) override { offer.outgoing = std::addressof(message_); }
 
   T message_;
   Handler handler_;

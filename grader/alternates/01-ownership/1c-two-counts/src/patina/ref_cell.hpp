@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <source_location>
 #include <string>
@@ -75,7 +76,7 @@ class BasicGuard {
   Part* operator->() const&& = delete;
 
  protected:
-  BasicGuard(Part& part, State& state) : part_(&part), state_(&state) {}
+  BasicGuard(Part& part, State& state) : part_(std::addressof(part)), state_(&state) {}
 
   Part* live() const {
     if (state_ == nullptr) fail_assertion("a guard that was moved from guards nothing");

@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <utility>
@@ -109,7 +110,7 @@ class [[nodiscard]] AsyncGuard {
     PATINA_ASSERT(mutex_ != nullptr, "a guard that was moved from guards nothing");
     return mutex_->value_.write();
   }
-  T* operator->() const { return &**this; }
+  T* operator->() const { return std::addressof(**this); }
 
  private:
   friend class AsyncMutex<T>;
