@@ -48,7 +48,8 @@ def expect_red(run, stage, fault):
     try:
         for path, text in texts.items():
             path.write_text(text)
-        done = run(ROOT / "test", "--stage", stage, env={"PYTEST_ADDOPTS": "--exitfirst"}, status=None, merged=True)
+        done = run(ROOT / "test", "--stage", stage, status=None, merged=True,
+                   env={"PYTEST_ADDOPTS": "--exitfirst", "PATINA_RECORDS": ROOT / "build/planted-stages"})
     finally:
         for path, content in originals.items():
             path.write_bytes(content)
