@@ -49,6 +49,10 @@ TEST_CASE("1a.20 Each use of a moved-from Box asserts, and blames the line of th
   step("use the const operators, * and ->");
   CHECK(blame_of([&] { static_cast<void>(*std::as_const(box)); }) == line_of_move);
   CHECK(blame_of([&] { std::as_const(box).operator->(); }) == line_of_move);
+  step("use -> and the const operators: each assertion has the word \"moved\"");
+  CHECK(death_of([&] { box.operator->(); }).says("moved"));
+  CHECK(death_of([&] { static_cast<void>(*std::as_const(box)); }).says("moved"));
+  CHECK(death_of([&] { std::as_const(box).operator->(); }).says("moved"));
   step("move it again: into a new Box, into a Box of its base, and by assignment");
   CHECK(blame_of([&] { const Box<Rickshaw> next(std::move(box)); }) == line_of_move);
   CHECK(blame_of([&] { const Box<Vehicle> base(std::move(box)); }) == line_of_move);

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 1b: how copying, moving and assigning a Weak change the counts, and that all memory is freed.
+#include <testkit/awkward.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/heap_growth.hpp>
 
@@ -42,6 +43,14 @@ TEST_CASE("1b.29 A copy of a Weak is one more Weak to the value, and a move hand
   CHECK(strong_count(rc) == 1);
 }
 
+struct Cabin {
+  virtual ~Cabin() = default;
+};
+struct Trailer {
+  virtual ~Trailer() = default;
+};
+struct Caravan : Cabin, Trailer {};  // the Trailer base is at a nonzero offset in the object
+
 TEST_CASE("1b.30 A Weak that is assigned to watches the new value, and no longer the old one",
           "[1b.30]") {
   const auto one = Rc<int>::make(1);
@@ -61,6 +70,11 @@ TEST_CASE("1b.30 A Weak that is assigned to watches the new value, and no longer
   weak = Weak<int>();
   CHECK(value_behind(weak) == 0);
   CHECK(weak_count(two) == 0);
+  step_about("own.weak-watches", "downgrade an Rc of a second base, and upgrade that Weak");
+  const Rc<Trailer> trailer = Rc<Caravan>::make();
+  const std::optional<Rc<Trailer>> found = trailer.downgrade().upgrade();
+  REQUIRE(found.has_value());
+  check(&**found == &*trailer, "the upgrade reaches the same base of the value");
 }
 
 TEST_CASE("1b.31 If make_mut copies a shared value, the Weaks stay with the other owners",
@@ -108,6 +122,13 @@ static void check_late_failure(int successes, bool is_shared) {
   }
 }
 
+// A value whose copy constructor drops another owner of the original.
+struct Jealous : Tracked {
+  explicit Jealous(std::optional<Rc<Jealous>>* owner) : Tracked("a", 7), rival(owner) {}
+  Jealous(const Jealous& other) : Tracked(other), rival(other.rival) { rival->reset(); }
+  std::optional<Rc<Jealous>>* rival;
+};
+
 TEST_CASE("1b.32 If the copy or the move in make_mut throws, nothing has changed", "[1b.32]") {
   auto rc = Rc<Brittle>::make();
   {
@@ -127,6 +148,14 @@ TEST_CASE("1b.32 If the copy or the move in make_mut throws, nothing has changed
     check_late_failure(successes, true);
     check_late_failure(successes, false);
   }
+  std::optional<Rc<Jealous>> rival;
+  auto jealous = Rc<Jealous>::make(&rival);
+  rival = jealous.clone();
+  const int alive_before = lives().alive;
+  step_about("own.shared-life", "call make_mut: the copy constructor drops the only other owner");
+  CHECK(jealous.make_mut().value() == 7);
+  check(lives().alive == alive_before, "own.shared-life",
+        "the original has no owner left, so it is destroyed");
 }
 
 TEST_CASE("1b.33 try_unwrap moves the value out, even if it could be copied", "[1b.33]") {
@@ -137,6 +166,12 @@ TEST_CASE("1b.33 try_unwrap moves the value out, even if it could be copied", "[
   CHECK(value->value() == 7);
   CHECK(lives().copies == 0);
   CHECK(lives().alive == 1);
+  step(std::string("call make_mut beside a Weak, and then try_unwrap") + kAwkward);
+  auto awkward = Rc<Awkward>::make("b", 8);
+  const auto weak = awkward.downgrade();
+  CHECK(awkward.make_mut().value() == 8);
+  CHECK(std::move(awkward).try_unwrap().value().value() == 8);
+  CHECK(lives().copies == 0);
 }
 
 TEST_CASE("1b.34 No memory stays allocated after the last owner and the last Weak are gone",

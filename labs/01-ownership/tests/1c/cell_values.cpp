@@ -2,11 +2,13 @@
 // Copyright The Patina Authors
 
 // 1c: what a Cell holds after each of its functions.
+#include <testkit/awkward.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
 
 #include <patina/cell.hpp>
 
+#include <string>
 #include <vector>
 
 using namespace testkit;
@@ -45,4 +47,13 @@ TEST_CASE("1c.19 A Cell moves its values and never copies them, and may be swapp
   const Cell<std::vector<int>> list(std::vector<int>{1, 2});
   list.swap(list);
   CHECK(list.take() == std::vector<int>{1, 2});
+  step_about("own.move-out", std::string("set, swap and replace") + kAwkward);
+  const Cell<Awkward> first(Awkward("first", 1));
+  const Cell<Awkward> second(Awkward("second", 2));
+  first.set(Awkward("third", 3));
+  first.swap(second);
+  CHECK(first.replace(Awkward("fourth", 4)).value() == 2);
+  CHECK(second.replace(Awkward("fifth", 5)).value() == 3);
+  CHECK(first.replace(Awkward("sixth", 6)).value() == 4);
+  CHECK(lives().copies == 0);
 }

@@ -3,6 +3,7 @@
 
 // 1c: for every function that borrows a RefCell: when the borrow is allowed, how long it lasts, and
 // which source lines the message about a conflict names.
+#include <testkit/awkward.hpp>
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 
@@ -96,6 +97,15 @@ TEST_CASE("1c.24 with is one more reader of the value itself, for as long as its
     CHECK(borrowers_of(cell) == "readers");
   }
   CHECK(borrowers_of(cell) == "nobody");
+  step("call with and with_mut with a function object that counts: the object itself is called");
+  auto count = [calls = 0](int) mutable { return ++calls; };
+  CHECK(cell.with(count) == 1);
+  CHECK(cell.with_mut(count) == 2);
+  CHECK(count(0) == 3);
+  step("return the value by reference from with_mut: the result is a copy, and the value stays");
+  const RefCell<Tracked> object(Tracked("a", 7));
+  CHECK(object.with_mut([](Tracked& value) -> Tracked& { return value; }).value() == 7);
+  CHECK(object.with([](const Tracked& value) { return value.value(); }) == 7);
 }
 
 TEST_CASE("1c.25 If the function of with, with_mut or map throws, the borrow ends", "[1c.25]") {
@@ -141,5 +151,10 @@ TEST_CASE("1c.28 replace and into_inner move the value, even if it could be copi
   step("give the value up with into_inner");
   const Tracked inner = std::move(cell).into_inner();
   CHECK(inner.value() == 2);
+  CHECK(lives().copies == 0);
+  step(std::string("replace a value, and call into_inner") + kAwkward);
+  RefCell<Awkward> awkward(Awkward("c", 3));
+  CHECK(awkward.replace(Awkward("d", 4)).value() == 3);
+  CHECK(std::move(awkward).into_inner().value() == 4);
   CHECK(lives().copies == 0);
 }

@@ -107,6 +107,18 @@ TEST_CASE(
       worn.remove(handle);
     }
   }
+  step("use one slot 66,000 times, with the default generations of 32 bits");
+  Arena<int> wide;
+  const auto oldest = wide.insert(0);
+  wide.remove(oldest);
+  int revivals = 0;
+  for (int i = 0; i < 66'000; ++i) {
+    const auto handle = wide.insert(i);
+    revivals += wide.contains(oldest) ? 1 : 0;
+    wide.remove(handle);
+  }
+  CHECK(revivals == 0);
+  check(wide.slots() == 1, "own.arena-counts", "a slot is reused until it has no generation left");
 }
 
 TEST_CASE("1d.13 for_each visits the values in the order of their slots", "[1d.13]") {
@@ -123,6 +135,13 @@ TEST_CASE("1d.13 for_each visits the values in the order of their slots", "[1d.1
     seen.push_back(value);
   });
   CHECK(seen == std::vector<int>({1, 4, 3}));
+  step("call for_each with a function object that counts: the object itself is called");
+  struct Counter {
+    int calls = 0;
+    void operator()(Handle<int>, int&) { ++calls; }
+  } counter;
+  arena.for_each(counter);
+  CHECK(counter.calls == 3);
 }
 
 TEST_CASE("1d.14 A value keeps its address while others come and go", "[1d.14]") {

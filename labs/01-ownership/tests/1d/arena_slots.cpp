@@ -2,8 +2,10 @@
 // Copyright The Patina Authors
 
 // 1d: an Arena counts its values and slots, and a move transfers its values, Handles and slots.
+#include <testkit/awkward.hpp>
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/delicate.hpp>
 #include <testkit/rule.hpp>
 
 #include <patina/arena.hpp>
@@ -11,6 +13,7 @@
 #include <cstdint>
 #include <optional>
 #include <stdexcept>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -151,6 +154,16 @@ TEST_CASE("1d.33 emplace makes a value in place; insert and remove move it, and 
   step("emplace a vector from 2 and 5: it must hold two fives");
   Arena<std::vector<int>> lists;
   CHECK(lists[lists.emplace(2, 5)] == std::vector<int>{5, 5});
+  step_about("own.move-out", std::string("insert a value, and remove it") + kAwkward);
+  const int copies_before = lives().copies;
+  Arena<Awkward> awkward;
+  CHECK(awkward.remove(awkward.insert(Awkward("d", 11))).value().value() == 11);
+  CHECK(lives().copies == copies_before);
+  step(std::string("insert eight values, and remove them") + kDelicate);
+  Arena<Delicate> delicate;
+  std::vector<Handle<Delicate>> handles;
+  while (handles.size() < 8) handles.push_back(delicate.insert(Delicate(7)));
+  for (const auto each : handles) REQUIRE(delicate.remove(each).value().state() == "7");
 }
 
 struct Picky {

@@ -269,10 +269,10 @@ void OwnerModel::call_borrow_of(std::size_t index, Dice& dice) {
   step(call_text(subject, index, operation.name, other));
   if (!must_assert) return act();
   // The contract: the assertion "blames the line of the reset() that destroyed the value",
-  // otherwise "the line where this Borrow was taken". A solution that reuses its bookkeeping may
-  // remember only the latest reset(), so for an earlier reset() any line is accepted.
+  // otherwise "the line where this Borrow was taken". After later resets it "may blame any line";
+  // test 1d.21 checks the case in which no value was made in between.
   const RuleScope rule("own.referent-outlived");
-  if (slot.borrowed == dying || (slot.died_by_reset && slot.borrowed != last_reset)) {
+  if (slot.died_by_reset && slot.borrowed != last_reset) {
     CHECK(ending_of(act) == kAssertion);
     return;
   }

@@ -3,6 +3,7 @@
 
 // 1d: what the operations of an Arena, an Owner and a Borrow cost.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 #include <testkit/work.hpp>
 
 #include <patina/arena.hpp>
@@ -39,4 +40,18 @@ TEST_CASE("1d.37 No operation gets slower with more values, free slots or Borrow
     meter.each("drop a Borrow", [&](int) { borrows.pop_front(); });
     meter.each("drop an Owner", [&](int) { owners.pop_front(); });
   });
+  if (broken_rules() > 0) return;  // with a slow insert, the next step would take too long
+  step_about("own.handle-names-one",
+             "insert 66,000 values, remove the last one, and insert another: it gets that slot");
+  patina::Arena<int> large;
+  std::vector<patina::Handle<int>> handles;
+  for (int i = 0; i < 66'000; ++i) handles.push_back(large.insert(i));
+  large.remove(handles.back());
+  handles.back() = large.insert(65'999);
+  CHECK(large.size() == 66'000);
+  CHECK(large.slots() == 66'000);
+  int intact = 0;
+  for (int i = 0; i < 66'000; ++i)
+    intact += large.contains(handles[i]) && large[handles[i]] == i ? 1 : 0;
+  CHECK(intact == 66'000);
 }

@@ -4,6 +4,7 @@
 // 1d: every way in which an Owner gets, transfers or destroys its value.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/delicate.hpp>
 #include <testkit/heap_growth.hpp>
 #include <testkit/rule.hpp>
 
@@ -34,6 +35,10 @@ TEST_CASE("1d.19 Owner::make forwards its arguments to the constructor that pare
   CHECK(lives().moves == 1);
   step("make a vector from 2 and 5: it must hold two fives");
   CHECK(*Owner<std::vector<int>>::make(2, 5) == std::vector<int>{5, 5});
+  step(std::string("make eight Owners") + kDelicate);
+  std::vector<Owner<Delicate>> owners;
+  while (owners.size() < 8) owners.push_back(Owner<Delicate>::make(Delicate(7)));
+  for (const Owner<Delicate>& owner : owners) REQUIRE(owner->state() == "7");
 }
 
 static void check_owner_is_gone(Owner<int>& owner, const std::string& name) {
@@ -73,6 +78,15 @@ TEST_CASE("1d.21 reset destroys the value at once, and does nothing if there is 
   step("reset it again: the Borrow still blames the first reset");
   second.reset();
   CHECK(blame_of([&] { borrow->set(8); }) == line_of_reset);
+  auto one = Owner<int>::make(1);
+  auto two = Owner<int>::make(2);
+  const auto of_one = one.borrow();
+  step_about("own.referent-outlived",
+             "reset two Owners: a Borrow blames the reset of its own value");
+  one.reset();
+  const std::string line_of_one = this_line(-1);
+  two.reset();
+  CHECK(blame_of([&] { *of_one = 0; }) == line_of_one);
 }
 
 TEST_CASE("1d.22 Assignment to an Owner destroys its old value, and the new one keeps its Borrows",

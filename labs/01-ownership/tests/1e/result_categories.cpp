@@ -86,6 +86,15 @@ TEST_CASE("1e.24 A copy or a move of a Result holds the same half, and so does t
   CHECK(Both(std::move(good)).value_or(Awkward("substitute")).value() == 1);
   CHECK(Both(std::move(bad)).error_or(Awkward("substitute")).value() == 2);
   CHECK(lives().copies == copies_before);
+  step(std::string("copy a value and an error, and use substitutes") + kAwkward);
+  const Both value(std::in_place, "value", 3);
+  const Both error(unexpect, "error", 4);
+  CHECK(Both(value)->value() == 3);
+  CHECK(Both(error).error().value() == 4);
+  CHECK(error.value_or(Awkward("substitute", 5)).value() == 5);
+  CHECK(value.error_or(Awkward("substitute", 6)).value() == 6);
+  CHECK(Both(error).value_or(Awkward("substitute", 7)).value() == 7);
+  CHECK(Both(value).error_or(Awkward("substitute", 8)).value() == 8);
 }
 
 TEST_CASE("1e.25 Assignment copies from an lvalue and moves from an rvalue, between any two halves",
@@ -188,6 +197,11 @@ TEST_CASE("1e.28 Each chain on an rvalue moves either half, into its function or
     CHECK(content_of(make(7).transform_error(same_half)) == content);
     REQUIRE(lives().copies == 0);
   }
+  step(std::string("call and_then on an rvalue that holds an error") + kAwkward);
+  using Failed = Result<int, Awkward>;
+  const auto pass = [](int number) { return Failed(number); };
+  CHECK(Failed(unexpect, "error", 7).and_then(pass).error().value() == 7);
+  CHECK(lives().copies == 0);
 }
 
 TEST_CASE("1e.29 A chain calls its function exactly once, also where a value is void", "[1e.29]") {

@@ -4,6 +4,7 @@
 // 1e: assignment, swap and emplace for every combination of value and error, including the cases in
 // which a constructor throws.
 #include <testkit/catch.hpp>
+#include <testkit/delicate.hpp>
 #include <testkit/rule.hpp>
 
 #include <patina/result.hpp>
@@ -208,6 +209,9 @@ TEST_CASE("1e.34 emplace destroys the half that was held, and returns the new va
   CHECK(counted.emplace().value() == alive_before);
   CHECK(counted.emplace().value() == alive_before);
   CHECK(lives().made - made_before == 2);
+  step_about("own.in-place", std::string("emplace a value") + kDelicate);
+  Result<Delicate, int> delicate(unexpect, 6);
+  CHECK(delicate.emplace(Delicate(7)).state() == "7");
 }
 
 TEST_CASE("1e.35 == compares the contents of two values, and of two errors", "[1e.35]") {

@@ -125,6 +125,8 @@ TEST_CASE("1f.26 A type that the table does not list is neither Send nor Sync", 
   using PoolString = std::basic_string<char, std::char_traits<char>, PoolAllocator<char>>;
   CHECK(traits<PoolString>() == "neither");
   CHECK(traits<std::unique_ptr<int, PoolDeleter>>() == "neither");
+  CHECK(traits<std::unique_ptr<int[], PoolDeleter>>() == "neither");
+  CHECK(traits<std::unique_ptr<int, void (*)(int*)>>() == "neither");
   step("ask about other classes and class templates");
   CHECK(traits<std::map<int, int>>() == "neither");
   CHECK(traits<std::function<void()>>() == "neither");

@@ -35,6 +35,9 @@ TEST_CASE("1g.07 A second token of a brand asserts in any thread, and blames its
   const std::string line_of_second = this_line(-1);
   step("ask for a second token while the first exists");
   CHECK(blame_of([&] { with_token(Visit{second}); }) == line_of_second);
+  step("pass the first function as a const lvalue, and the second as an rvalue: one brand");
+  const Visit named{second};
+  REQUIRE(blame_of([&] { with_token(named); }) == line_of_second);
   step("ask for it from another thread");
   const Visit in_thread{[&] { std::thread(second).join(); }};
   CHECK(blame_of([&] { with_token(in_thread); }) == line_of_second);
@@ -65,6 +68,16 @@ struct CountedVisit {
   int operator()(auto&) { return ++calls; }
 };
 
+// Says how the brand of the token that it gets differs from its own type.
+struct NamesItsBrand {
+  template <class Brand>
+  std::string operator()(Token<Brand>&) const {
+    if (std::is_same_v<Brand, NamesItsBrand>) return "the function's type";
+    if (std::is_reference_v<Brand>) return "a reference to the function's type";
+    return std::is_const_v<Brand> ? "the function's type with const" : "another type";
+  }
+};
+
 TEST_CASE("1g.08 with_token calls the function itself, once, and returns its result", "[1g.08]") {
   CountedVisit visit;
   step("call with_token with a function object that counts its calls");
@@ -76,6 +89,11 @@ TEST_CASE("1g.08 with_token calls the function itself, once, and returns its res
   step("return a reference from the function: the result is a copy, and the original stays");
   CHECK(with_token([&](auto&) -> Tracked& { return kept; }).value() == 7);
   CHECK(kept.value() == 7);
+  step("pass a function as an lvalue, as a const lvalue and as an rvalue: its type is the brand");
+  NamesItsBrand names;
+  CHECK(with_token(names) == "the function's type");
+  CHECK(with_token(std::as_const(names)) == "the function's type");
+  CHECK(with_token(NamesItsBrand()) == "the function's type");
 }
 
 template <class Value>

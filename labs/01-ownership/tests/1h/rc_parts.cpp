@@ -45,6 +45,10 @@ TEST_CASE("1h.13 new_cyclic calls its function once, and returns an owner like a
   step_about("own.shared-const",
              "ask whether the function got its Weak as const, so that it can't take the Weak away");
   CHECK(is_weak_const);
+  step("call new_cyclic with a function object that counts: the object itself is called");
+  auto next = [number = 0](const Weak<int>&) mutable { return ++number; };
+  CHECK(*patina::new_cyclic<int>(next) == 1);
+  CHECK(*patina::new_cyclic<int>(next) == 2);
 }
 
 TEST_CASE(

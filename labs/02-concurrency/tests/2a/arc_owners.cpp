@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 // 2a: the owners of a value, in one thread: what Arc keeps of Rc.
+#include <testkit/awkward.hpp>
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/rule.hpp>
@@ -11,6 +12,7 @@
 #include <cstdint>
 #include <optional>
 #include <stdexcept>
+#include <string>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -123,6 +125,13 @@ TEST_CASE("2a.06 make_mut copies a value that is shared, and ArcWeaks lose the v
   CHECK(lives().copies == 1);
   CHECK(weak_count(arc) == 0);
   CHECK_FALSE(weak.upgrade().has_value());
+  step(std::string("write beside an ArcWeak, and then beside another owner") + kAwkward);
+  auto awkward = Arc<Awkward>::make("b", 11);
+  const auto watcher = awkward.downgrade();
+  CHECK(awkward.make_mut().value() == 11);
+  CHECK(lives().copies == 1);
+  const auto second = awkward.clone();
+  CHECK(awkward.make_mut().value() == 11);
 }
 
 struct Heavy {  // cannot be moved, and says so when somebody tries
@@ -155,6 +164,14 @@ TEST_CASE("2a.07 try_unwrap moves the value out of its last owner only", "[2a.07
   CHECK_THROWS_AS(std::move(heavy).try_unwrap(), std::runtime_error);
   CHECK(heavy->pages == 3);
   CHECK(watcher.upgrade().has_value());
+  step(std::string("try as the last owner") + kAwkward);
+  auto awkward = Arc<Awkward>::make("b", 8);
+  CHECK(std::move(awkward).try_unwrap().value().value() == 8);
+  const std::string line_of_unwrap = this_line(-1);
+  CHECK(lives().copies == 0);
+  step_about("arc.no-use-after-move", "use that Arc: it blames the line of try_unwrap");
+  // NOLINTNEXTLINE(bugprone-use-after-move): the use must assert.
+  CHECK(blame_of([&] { static_cast<void>(*awkward); }) == line_of_unwrap);
 }
 
 TEST_CASE("2a.20 An Arc that is swapped with itself keeps its value, and still counts once",

@@ -107,6 +107,10 @@ TEST_CASE("2a.22 Each count may use half of its range, and asserts beyond that",
   CHECK(death_of([&] { hold(140, [&] { return weak; }); }).asserted());
   step("hold 140 ArcWeaks from downgrade");
   CHECK(death_of([&] { hold(140, [&] { return arc.downgrade(); }); }).asserted());
+  step("upgrade while there are up to 127 owners, and hold 126 ArcWeaks: all of these fit");
+  CHECK(hold(127, [&] { return weak.upgrade(); }) == 127);
+  CHECK(hold(125, [&] { return arc.downgrade(); }) == 125);
+  CHECK(hold(125, [&] { return weak; }) == 125);
 }
 
 TEST_CASE("2a.23 An Arc that was moved from by an assignment asserts on every use", "[2a.23]") {
@@ -132,6 +136,13 @@ struct Brittle {  // has no move constructor, so a move copies too
   Brittle(const Brittle&) { throw std::runtime_error("the copy failed"); }
 };
 
+// A value whose copy constructor drops another owner of the original.
+struct Jealous : Tracked {
+  explicit Jealous(std::optional<Arc<Jealous>>* owner) : Tracked("a", 7), rival(owner) {}
+  Jealous(const Jealous& other) : Tracked(other), rival(other.rival) { rival->reset(); }
+  std::optional<Arc<Jealous>>* rival;
+};
+
 TEST_CASE("2a.24 If make_mut throws, the Arc owns what it owned, and its ArcWeaks upgrade",
           "[2a.24]") {
   auto arc = Arc<Brittle>::make();
@@ -145,6 +156,14 @@ TEST_CASE("2a.24 If make_mut throws, the Arc owns what it owned, and its ArcWeak
   CHECK_THROWS_AS(arc.make_mut(), std::runtime_error);
   CHECK(strong_count(arc) == 2);
   CHECK(ptr_eq(arc, *second));
+  std::optional<Arc<Jealous>> rival;
+  auto jealous = Arc<Jealous>::make(&rival);
+  rival = jealous.clone();
+  const int alive_before = lives().alive;
+  step_about("arc.shared-life", "call make_mut: the copy constructor drops the only other owner");
+  CHECK(jealous.make_mut().value() == 7);
+  check(lives().alive == alive_before, "arc.shared-life",
+        "the original has no owner left, so it is destroyed");
 }
 
 TEST_CASE("2a.25 make copies an lvalue, moves an rvalue, and constructs with parentheses",

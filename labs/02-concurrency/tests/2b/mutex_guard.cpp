@@ -85,6 +85,15 @@ TEST_CASE("2b.05 A guard that is moved takes the lock with it, and unlocks only 
   CHECK(death_of([&] { static_cast<void>(changed.wait_until(other, {})); }).asserted());
 }
 
+// A copy of this value notes whether the Mutex was locked while the original was read.
+struct CopiedUnderLock {
+  CopiedUnderLock() = default;
+  CopiedUnderLock(const CopiedUnderLock& other)
+      : was_locked(other.home != nullptr ? !is_free(*other.home) : other.was_locked) {}
+  const Mutex<CopiedUnderLock>* home = nullptr;  // null in a copy
+  bool was_locked = false;
+};
+
 TEST_CASE("2b.06 with calls a function while it holds the lock, and returns the function's result",
           "[2b.06]") {
   const Mutex<std::string> mutex("a");
@@ -101,6 +110,17 @@ TEST_CASE("2b.06 with calls a function while it holds the lock, and returns the 
   step("return a reference to the value: the caller gets a copy");
   const auto itself = [](std::string& text) -> std::string& { return text; };
   CHECK_FALSE(std::is_reference_v<decltype(mutex.with(itself))>);
+  step("return a reference again: the value is copied under the lock, and stays in the Mutex");
+  const Mutex<CopiedUnderLock> guarded;
+  guarded.with([&](CopiedUnderLock& value) { value.home = &guarded; });
+  const auto copy = guarded.with([](CopiedUnderLock& value) -> auto& { return value; });
+  CHECK(copy.was_locked);
+  CHECK(mutex.with(itself) == "abc");
+  CHECK(mutex.with(itself) == "abc");
+  step("call with with a function object that counts: the object itself is called");
+  auto count = [calls = 0](std::string&) mutable { return ++calls; };
+  CHECK(mutex.with(count) == 1);
+  CHECK(mutex.with(count) == 2);
 }
 
 TEST_CASE("2b.07 The only owner of a Mutex needs no lock, but no guard may exist then", "[2b.07]") {
@@ -141,6 +161,10 @@ struct Tally {  // Send, but not Sync
   PATINA_DERIVE_SEND(Tally, looks);
 };
 
+struct Rooted {  // Sync, but not Send
+  PATINA_DERIVE_SYNC(Rooted);
+};
+
 // The forbidden, asked as questions that the compiler answers.
 TEST_CASE("2b.08 A Mutex is Send and Sync where its value is Send; a guard stays in its thread",
           "[2b.08]") {
@@ -160,6 +184,10 @@ TEST_CASE("2b.08 A Mutex is Send and Sync where its value is Send; a guard stays
   CHECK(std::is_nothrow_move_constructible_v<MutexGuard<int>>);
   CHECK_FALSE(std::is_move_constructible_v<Mutex<int>>);
   CHECK(std::is_same_v<decltype(*std::declval<const MutexGuard<int>&>()), const int&>);
+  step("ask the same for a value that is Sync, but not Send");
+  CHECK_FALSE(Send<Mutex<Rooted>>);
+  CHECK_FALSE(Sync<Mutex<Rooted>>);
+  CHECK(Sync<MutexGuard<Rooted>>);
 }
 
 TEST_CASE("2b.26 A guard that is moved to itself keeps the lock", "[2b.26]") {

@@ -3,12 +3,15 @@
 
 // 2c: random sequences of calls in one thread, and what a message costs.
 #include <testkit/catch.hpp>
+#include <testkit/delicate.hpp>
 #include <testkit/growth.hpp>
 #include <testkit/rule.hpp>
 #include <testkit/sequences.hpp>
 #include <testkit/work.hpp>
 
 #include <patina/channel.hpp>
+
+#include <string>
 
 using namespace testkit;
 using namespace std::chrono_literals;
@@ -91,6 +94,11 @@ struct ChannelModel {
   }
 };
 
+struct Crate : Delicate {
+  using Delicate::Delicate;
+  PATINA_UNSAFE_SEND(Crate, true);
+};
+
 TEST_CASE("2c.32 With any capacity and any number of ends, a channel is a queue", "[2c.32]") {
   using M = ChannelModel;
   check_sequences<M>({&M::send, &M::receive, &M::clone, &M::drop}, 30'000, Shrink::numbers);
@@ -102,6 +110,11 @@ TEST_CASE("2c.32 With any capacity and any number of ends, a channel is a queue"
     REQUIRE(ends.receiver.len() == 66'000);
     for (int i = 0; i < 66'000; ++i) REQUIRE(ends.receiver.try_recv().value_or(-1) == i);
     REQUIRE(outcome(ends.receiver.try_recv()) == "empty");
+  }
+  step(std::string("send 40 messages, and receive them") + kDelicate);
+  for (const auto& ends : {patina::bounded<Crate>(40), patina::unbounded<Crate>()}) {
+    for (int i = 0; i < 40; ++i) REQUIRE(ends.sender.try_send(Crate(i)).has_value());
+    for (int i = 0; i < 40; ++i) REQUIRE(ends.receiver.try_recv()->state() == std::to_string(i));
   }
 }
 

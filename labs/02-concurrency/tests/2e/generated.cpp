@@ -80,7 +80,11 @@ TEST_CASE("2e.28 With any capacity, a ring and a stack give back what was pushed
   patina::Ring<int> ring(66'000);
   patina::TreiberStack<int> stack;
   for (int i = 0; i <= 66'000; ++i) REQUIRE(ring.push(i).has_value() == (i < 66'000));
-  for (int i = 0; i < 66'000; ++i) REQUIRE((ring.len() + i == 66'000 && ring.pop() == i));
+  for (int i = 0; i < 66'000; ++i) {
+    // A slow len() is for 2e.29 to find, so few rounds call it. One of them has 65,536 values.
+    if (i % 232 == 0) REQUIRE(ring.len() + i == 66'000);
+    REQUIRE(ring.pop() == i);
+  }
   for (int i = 0; i < 264'000; ++i) stack.push(i), check(!stack.is_empty(), "a value is there");
 }
 

@@ -4,6 +4,8 @@
 // 2e: the ring in one thread: how much there is room for, in which order, and who destroys.
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/delicate.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/ring.hpp>
 
@@ -87,6 +89,11 @@ TEST_CASE("2e.06 Each value is destroyed once: by the thread that popped it, or 
     CHECK(lives().alive == 3);
   }
   CHECK(lives().alive == 0);
+  step(std::string("push nine values into a ring for eight, and pop them") + kDelicate);
+  Ring<Delicate> delicate(8);
+  for (int i = 0; i < 8; ++i) REQUIRE(delicate.push(Delicate(i)).has_value());
+  CHECK(delicate.push(Delicate(8)).error().state() == "8");
+  for (int i = 0; i < 8; ++i) REQUIRE(delicate.pop().value().state() == std::to_string(i));
 }
 
 TEST_CASE("2e.07 len, is_empty and is_full follow what is pushed and popped", "[2e.07]") {
@@ -122,7 +129,19 @@ TEST_CASE("2e.08 A ring with no places, or with more than its positions can numb
   const Death death = death_of([] { Ring<int, std::uint8_t> ring(64); });
   CHECK(death.asserted());
   CHECK(blame_in(death) == own_line(line));
+  step("make rings of 0 places, of 257 (1 in 8 bits), and of 2^62 + 1 (times 4, it wraps)");
+  using Small = Ring<int, std::uint8_t>;
+  CHECK(blame_of([] { const Small ring(0); }) == this_line());
+  CHECK(blame_of([] { const Small ring(257); }) == this_line());
+  CHECK(blame_of([] { const Small ring(SIZE_MAX / 4 + 2); }) == this_line());
 }
+
+struct OnlySendItem {
+  PATINA_DERIVE_SEND(OnlySendItem);
+};
+struct OnlySyncItem {
+  PATINA_DERIVE_SYNC(OnlySyncItem);
+};
 
 TEST_CASE("2e.09 A ring is Send and Sync where its values are Send", "[2e.09]") {
   step("ask for Send and Sync of rings whose values are Send, and of others");
@@ -134,6 +153,11 @@ TEST_CASE("2e.09 A ring is Send and Sync where its values are Send", "[2e.09]") 
   CHECK_FALSE(Send<Ring<std::string_view>>);
   CHECK_FALSE(Sync<Ring<std::string_view>>);
   CHECK_FALSE(Sync<Ring<Local>>);
+  step_about("lockfree.send", "ask the same for values that are only Send, and only Sync");
+  CHECK(patina::Send<Ring<OnlySendItem>>);
+  CHECK(patina::Sync<Ring<OnlySendItem>>);
+  CHECK_FALSE(patina::Send<Ring<OnlySyncItem>>);
+  CHECK_FALSE(patina::Sync<Ring<OnlySyncItem>>);
 }
 
 TEST_CASE(

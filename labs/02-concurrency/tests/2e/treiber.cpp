@@ -3,6 +3,7 @@
 
 // 2e: the stack in one thread.
 #include <testkit/catch.hpp>
+#include <testkit/delicate.hpp>
 #include <testkit/rule.hpp>
 
 #include <patina/treiber.hpp>
@@ -11,6 +12,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -18,6 +20,13 @@ using namespace testkit;
 using patina::Send;
 using patina::Sync;
 using patina::TreiberStack;
+
+struct OnlySendValue {
+  PATINA_DERIVE_SEND(OnlySendValue);
+};
+struct OnlySyncValue {
+  PATINA_DERIVE_SYNC(OnlySyncValue);
+};
 
 TEST_CASE("2e.10 A stack gives the newest value back first, and nothing when it is empty",
           "[2e.10]") {
@@ -38,6 +47,11 @@ TEST_CASE("2e.10 A stack gives the newest value back first, and nothing when it 
   CHECK(Sync<TreiberStack<std::unique_ptr<int>>>);
   CHECK_FALSE(Send<TreiberStack<std::string_view>>);
   CHECK_FALSE(Sync<TreiberStack<std::string_view>>);
+  step_about("lockfree.send", "ask the same for values that are only Send, and only Sync");
+  CHECK(patina::Send<TreiberStack<OnlySendValue>>);
+  CHECK(patina::Sync<TreiberStack<OnlySendValue>>);
+  CHECK_FALSE(patina::Send<TreiberStack<OnlySyncValue>>);
+  CHECK_FALSE(patina::Sync<TreiberStack<OnlySyncValue>>);
 }
 
 TEST_CASE(
@@ -61,6 +75,10 @@ TEST_CASE(
   step("drop a stack of 200000 values");
   TreiberStack<int> deep;
   for (int i = 0; i < 200'000; ++i) deep.push(i);
+  step(std::string("push eight values, and pop them") + kDelicate);
+  TreiberStack<Delicate> delicate;
+  for (int i = 0; i < 8; ++i) delicate.push(Delicate(i));
+  for (int i = 8; i-- > 0;) REQUIRE(delicate.pop().value().state() == std::to_string(i));
 }
 
 // Notes each address that it is moved to.

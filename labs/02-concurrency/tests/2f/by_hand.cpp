@@ -73,6 +73,17 @@ TEST_CASE("2f.03 join_all does not poll a future again after it has given its va
   CHECK(all.poll(context).is_ready());
   CHECK(polls[0] == 1);
   CHECK(polls[1] == 4);
+  step("join 768 futures, which need one, two or three polls");
+  std::vector<int> counts(768);
+  std::vector<int> expected;
+  std::vector<Slow> many;
+  for (int i = 0; i < 768; ++i) many.emplace_back(1 + i % 3, counts[i], expected.emplace_back(i));
+  auto joined = patina::join_all(std::move(many));
+  for (int i = 0; i < 2; ++i) REQUIRE_FALSE(joined.poll(context).is_ready());
+  auto values = joined.poll(context);
+  REQUIRE(values.is_ready());
+  check(*values == expected, "async.join", "the values are in the order of the futures");
+  for (int i = 0; i < 768; ++i) REQUIRE(counts[i] == 1 + i % 3);
 }
 
 struct Throws {

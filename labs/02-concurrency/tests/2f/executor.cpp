@@ -137,6 +137,12 @@ TEST_CASE("2f.19 Waking a task that has ended, or was cancelled, changes nothing
   cancelled.waker.wake();
   executor.run_until_stalled();
   CHECK(cancelled.polls == 1);
+  step("spawn and cancel 300 tasks, and then spawn one that stays: run_until_stalled reaches it");
+  for (int i = 0; i < 300; ++i) static_cast<void>(executor.spawn(ProbeFuture{&cancelled}));
+  Probe last;
+  const auto stays = executor.spawn(ProbeFuture{&last});
+  executor.run_until_stalled();
+  CHECK(last.polls == 1);
 }
 
 static Task<> holds(Tracked value, int& ends) {

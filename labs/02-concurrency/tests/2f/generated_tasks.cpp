@@ -44,7 +44,7 @@ static Reach::Pairs impossible_calls() {
     pairs.emplace_back(call, "being polled");
     pairs.emplace_back(call, "in the destructor of a future");
   }
-  // The contract does not say what these two calls do in the destructor of a future.
+  // The contract: "An executor need not support a destructor that spawns a task or polls a handle."
   pairs.emplace_back("spawn", "in the destructor of a future");
   pairs.emplace_back("poll the handle", "in the destructor of a future");
   return pairs;

@@ -3,6 +3,7 @@
 
 // 2f: a spawned task and its handle, and the executor's fairness while one task is always busy.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/async/driver.hpp>
 #include <patina/async/flag_waker.hpp>
@@ -140,4 +141,8 @@ TEST_CASE(
   executor.run_until_stalled();
   CHECK(log == "abccab");
   check(time.now() == patina::Time{}, "run_until_stalled never waits");
+  step_about("async.timer", "let the hour pass, and call run_until_stalled: the sleeper can run");
+  time.wait(patina::Time(1h));
+  executor.run_until_stalled();
+  CHECK(sleeper.is_finished());
 }

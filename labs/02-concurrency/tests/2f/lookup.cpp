@@ -130,6 +130,15 @@ TEST_CASE("2f.28 A lookup gives the answer to its first or its second question, 
   run_for(executor, 300ms);
   CHECK(log == std::vector<std::string>{"red", "green", "no answer"});
   CHECK(reactor.questions() == 5);
+  step("the server answers with an empty string, which is an answer too");
+  log.clear();
+  Reactor terse;
+  Executor second_executor(terse);
+  terse.server_answers(10ms, "");
+  Lookup<Done> fourth(second_executor, terse, "colour", Done{Tracked("fourth", 4), &log});
+  run_for(second_executor, 300ms);
+  CHECK(log == std::vector<std::string>{""});
+  CHECK(terse.questions() == 1);
 }
 
 TEST_CASE("2f.29 A lookup that is cancelled while it waits calls nobody", "[2f.29]") {

@@ -3,10 +3,13 @@
 
 // 2f: a channel for one message, its two ends polled and used by hand.
 #include <testkit/catch.hpp>
+#include <testkit/delicate.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/async/flag_waker.hpp>
 #include <patina/oneshot.hpp>
 
+#include <string>
 #include <utility>
 
 using namespace testkit;
@@ -38,6 +41,14 @@ TEST_CASE("2f.04 A oneshot carries one value, whether it is sent before the poll
   CHECK((*answer)->value() == 8);
 }
 
+// Asks for the answer as soon as it is woken, as an executor in another thread may do.
+struct ReceivesInWake final : patina::Wakeable {
+  explicit ReceivesInWake(patina::OneshotReceiver<int>& own) : receiver(own) {}
+  void wake() noexcept override { has_answer = has_answer || receiver.try_recv().is_ready(); }
+  patina::OneshotReceiver<int>& receiver;
+  bool has_answer = false;
+};
+
 TEST_CASE("2f.05 A sender that goes without sending wakes the receiver with Canceled", "[2f.05]") {
   FlagWaker flag;
   Context context(flag.waker());
@@ -49,6 +60,19 @@ TEST_CASE("2f.05 A sender that goes without sending wakes the receiver with Canc
   auto answer = receiver.poll(context);
   REQUIRE(answer.is_ready());
   CHECK((*answer == patina::unexpected(Canceled{})));
+  for (const bool sends : {false, true}) {
+    step(std::string(sends ? "send" : "drop the sender") + ": the wake calls try_recv at once");
+    auto ends = oneshot<int>();
+    const auto task = patina::CountedPtr<ReceivesInWake>::make(ends.receiver);
+    const patina::Waker waker(task);
+    Context eager(waker);
+    REQUIRE_FALSE(ends.receiver.poll(eager).is_ready());
+    {
+      auto gone = std::move(ends.sender);
+      if (sends) static_cast<void>(std::move(gone).send(7));
+    }
+    check(task->has_answer, "the answer is there by the time that the receiver is woken");
+  }
 }
 
 TEST_CASE("2f.06 Of two polls with different Wakers the later one is woken (tokio #4747)",
@@ -114,6 +138,13 @@ TEST_CASE(
   const auto sent = std::move(other.sender).send(MoveOnly("a", 7));
   REQUIRE_FALSE(sent.has_value());
   CHECK(sent.error().value() == 7);
+  step_about("async.oneshot", std::string("send before a close, and after one") + kDelicate);
+  auto open = oneshot<Delicate>();
+  REQUIRE(std::move(open.sender).send(Delicate(7)).has_value());
+  CHECK(open.receiver.try_recv().take()->state() == "7");
+  auto closed = oneshot<Delicate>();
+  closed.receiver.close();
+  CHECK(std::move(closed.sender).send(Delicate(8)).error().state() == "8");
 }
 
 TEST_CASE("2f.48 A sender sends once, and asserts if it is used again", "[2f.48]") {

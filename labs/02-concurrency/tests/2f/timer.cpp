@@ -13,6 +13,7 @@
 #include <patina/timer.hpp>
 
 #include <chrono>
+#include <functional>
 #include <utility>
 #include <vector>
 
@@ -176,6 +177,12 @@ struct Alarm final : patina::Wakeable {
   char letter;
 };
 
+struct RunsInWake final : patina::Wakeable {
+  explicit RunsInWake(std::function<void()> to_run) : action(std::move(to_run)) {}
+  void wake() noexcept override { action(); }
+  std::function<void()> action;
+};
+
 TEST_CASE(
     "2f.51 fire wakes every timer that is due, once and in order, and cancel removes only its own",
     "[2f.51]") {
@@ -200,6 +207,22 @@ TEST_CASE(
   time.wait(patina::Time(30ms));
   timers.fire();
   CHECK(log == "abcd");
+  step("arm three timers for 40 ms; the first one's wake cancels e, and arms g for 50 ms");
+  log.clear();
+  patina::TimerId e;
+  const auto meddle = [&] {
+    timers.cancel(e);
+    add(50ms, 'g');
+  };
+  timers.add(patina::Time(40ms), patina::Waker(patina::CountedPtr<RunsInWake>::make(meddle)));
+  e = add(40ms, 'e');
+  add(40ms, 'f');
+  time.wait(patina::Time(40ms));
+  timers.fire();
+  CHECK(log == "f");
+  time.wait(patina::Time(50ms));
+  timers.fire();
+  CHECK(log == "fg");
 }
 
 TEST_CASE("2f.62 A timeout keeps its deadline if it is polled in vain", "[2f.62]") {

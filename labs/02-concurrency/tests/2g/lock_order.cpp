@@ -193,6 +193,10 @@ TEST_CASE("2g.33 A lock of one LockOrder does not count as held in another", "[2
   one.release(mine);
   REQUIRE_FALSE(one.acquire(mine).has_value());
   one.release(mine), other.release(theirs);
+  step("hold only the lock of one order, and release the lock of the other");
+  REQUIRE_FALSE(one.acquire(mine).has_value());
+  CHECK(death_of([&] { other.release(theirs); }).asserted());
+  one.release(mine);
 }
 
 TEST_CASE("2g.34 A lock of one LockOrder draws no arrow in another", "[2g.34]") {

@@ -3,6 +3,7 @@
 
 // 2g: what one thread can see of a RwLock and of a OnceCell.
 #include <testkit/catch.hpp>
+#include <testkit/delicate.hpp>
 #include <testkit/rule.hpp>
 
 #include <patina/barrier.hpp>
@@ -94,6 +95,15 @@ TEST_CASE("2g.10 The value of a OnceCell is made once, and stays from then on", 
   const OnceCell<std::string> empty;
   CHECK_FALSE(empty.set("only").has_value());
   CHECK(empty.get_or_init([] { return std::string("late"); }) == "only");
+  step(std::string("make a value by a function that sets another cell") + kDelicate);
+  const OnceCell<Delicate> outer, inner;
+  const auto make = [&] {
+    static_cast<void>(inner.set(Delicate(1)));
+    return Delicate(2);
+  };
+  CHECK(outer.get_or_init(make).state() == "2");
+  CHECK(inner.set(Delicate(3)).value().state() == "3");
+  CHECK(inner.get()->state() == "1");
 }
 
 // As a guard of a lock is: two threads may look at it, and only its own may change it.
@@ -135,6 +145,13 @@ TEST_CASE(
   REQUIRE_FALSE(lock.try_lock_read());
   step("let the writer leave");
   lock.unlock_write();
+  CHECK_FALSE(lock.is_locked());
+  step_about("sync.readers-or-writer", "let 5000 readers in, and let them leave one by one");
+  for (int i = 0; i < 5000; ++i) REQUIRE(lock.try_lock_read());
+  for (int i = 0; i < 5000; ++i) {
+    REQUIRE_FALSE(lock.try_lock_write());
+    lock.unlock_read();
+  }
   CHECK_FALSE(lock.is_locked());
 }
 

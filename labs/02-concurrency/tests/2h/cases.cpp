@@ -11,8 +11,11 @@
 
 #include <array>
 #include <chrono>
+#include <deque>
 #include <memory>
+#include <type_traits>
 #include <utility>
+#include <vector>
 
 using namespace testkit;
 using namespace patina;
@@ -108,6 +111,18 @@ TEST_CASE("2h.08 select has no favourite among ready cases, and select_biased ta
   step("do it 50 times with a favourite");
   for (int i = 0; i < 50; ++i)
     CHECK(select_biased(on_recv(other_from, ignore), on_recv(from, ignore)) == 0u);
+  step("call choose with 70 cases, of which 3 and 67 are ready, from each first case in turn");
+  const auto idle = unbounded<int>();
+  std::deque<RecvCase<int, std::remove_const_t<decltype(ignore)>>> many;
+  std::vector<SelectCase*> all;
+  for (int i = 0; i < 70; ++i)
+    all.push_back(&many.emplace_back(i == 3 || i == 67 ? from : idle.receiver, ignore));
+  for (std::size_t first = 0; first < 70; ++first) {
+    REQUIRE(outcome(into.send(0)) == "done");
+    const auto chosen = choose(all, first, Patience::none());
+    REQUIRE(chosen == (first > 3 && first <= 67 ? 67U : 3U));
+    all[*chosen]->finish();
+  }
 }
 
 TEST_CASE("2h.16 A case whose channel has lost its other side is ready, and its handler learns why",

@@ -3,6 +3,7 @@
 
 // 2j: the collector and the queue in one thread.
 #include <testkit/catch.hpp>
+#include <testkit/delicate.hpp>
 #include <testkit/notes.hpp>
 #include <testkit/rule.hpp>
 
@@ -11,6 +12,7 @@
 
 #include <memory>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -114,7 +116,21 @@ TEST_CASE("2j.04 A collector that ends makes all waiting calls, and the calls th
     defer_chain(collector, left);
   }
   CHECK(left == 0);
+  step("drop a collector that the older of two guards still needs");
+  CHECK(death_of([] {
+          auto collector = std::make_unique<Collector>();
+          auto guard = collector->pin();
+          static_cast<void>(collector->pin());
+          collector.reset();
+        }).asserted());
 }
+
+struct OnlySendValue {
+  PATINA_DERIVE_SEND(OnlySendValue);
+};
+struct OnlySyncValue {
+  PATINA_DERIVE_SYNC(OnlySyncValue);
+};
 
 TEST_CASE("2j.05 A queue gives the oldest value back first, and each value is destroyed once",
           "[2j.05]") {
@@ -141,6 +157,15 @@ TEST_CASE("2j.05 A queue gives the oldest value back first, and each value is de
   CHECK(patina::Sync<LinkedQueue<std::unique_ptr<int>>>);
   CHECK_FALSE(patina::Send<LinkedQueue<std::string_view>>);
   CHECK_FALSE(patina::Sync<LinkedQueue<std::string_view>>);
+  step_about("lockfree.send", "ask the same for values that are only Send, and only Sync");
+  CHECK(patina::Send<LinkedQueue<OnlySendValue>>);
+  CHECK(patina::Sync<LinkedQueue<OnlySendValue>>);
+  CHECK_FALSE(patina::Send<LinkedQueue<OnlySyncValue>>);
+  CHECK_FALSE(patina::Sync<LinkedQueue<OnlySyncValue>>);
+  step(std::string("push eight values, and pop them") + kDelicate);
+  LinkedQueue<Delicate> delicate;
+  for (int i = 0; i < 8; ++i) delicate.push(Delicate(i));
+  for (int i = 0; i < 8; ++i) REQUIRE(delicate.pop().value().state() == std::to_string(i));
 }
 
 TEST_CASE("2j.13 Without any flush, fewer than 1000 calls wait while guards come and go",

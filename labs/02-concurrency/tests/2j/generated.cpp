@@ -237,6 +237,36 @@ void come_and_go(Dice& dice) {
   }
 }
 
+// The contract: "The bound of 1000 holds for up to four guards at a time".
+void nest_four_guards() {
+  step("again and again: pin four guards, defer a call under each, and drop them");
+  std::size_t waiting = 0;
+  Collector collector;
+  for (int round = 0; round < 1000 && waiting < 1000; ++round) {
+    std::optional<Pinned> guards[4];
+    for (std::optional<Pinned>& guard : guards) guard.emplace(collector);
+    waiting += std::size(guards);
+    for (std::optional<Pinned>& guard : guards) guard->guard.defer([&waiting] { --waiting; });
+  }
+  check(waiting < 1000, "lockfree.epoch-moves", "fewer than 1000 calls wait");
+}
+
+void keep_one_of_many_guards() {
+  for (const std::size_t kept : {0, 50, 99}) {
+    step(numbered("pin 100 guards, defer a call, and drop all but guard ", kept));
+    bool is_made = false;
+    Collector collector;
+    std::vector<std::optional<Pinned>> guards(100);
+    for (std::optional<Pinned>& guard : guards) guard.emplace(collector);
+    guards[kept]->guard.defer([&is_made] { is_made = true; });
+    guards[kept]->guard.flush();
+    for (std::size_t i = 0; i < guards.size(); ++i)
+      if (i != kept) guards[i].reset();
+    for (int i = 0; i < 10; ++i) collector.pin().flush();
+    check(!is_made, "the call waits for the guard that is left");
+  }
+}
+
 }  // namespace
 
 TEST_CASE(
@@ -246,4 +276,6 @@ TEST_CASE(
                           &Model::let_time_pass, &Model::replace_collector},
                          12'000, Shrink::numbers);
   if (broken_rules() == 0) check_cases(20, come_and_go);
+  if (broken_rules() == 0) nest_four_guards();
+  if (broken_rules() == 0) keep_one_of_many_guards();
 }

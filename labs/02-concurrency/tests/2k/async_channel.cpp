@@ -3,12 +3,14 @@
 
 // 2k: a channel between tasks, both ends polled by hand.
 #include <testkit/catch.hpp>
+#include <testkit/delicate.hpp>
 #include <testkit/noted_call.hpp>
 
 #include <patina/async/flag_waker.hpp>
 #include <patina/async_channel.hpp>
 
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -68,6 +70,11 @@ TEST_CASE("2k.05 A message wakes the waiting receiver, and messages arrive in th
   CHECK(next(receiver) == 2);
   CHECK(next(receiver) == 3);
   CHECK(next(receiver) == 0);
+  step(std::string("send eight messages, and receive them") + kDelicate);
+  auto ends = async_unbounded<Delicate>();
+  for (int i = 0; i < 8; ++i) REQUIRE(ends.sender.try_send(Delicate(i)).has_value());
+  for (int i = 0; i < 8; ++i)
+    REQUIRE(ends.receiver.try_recv().take()->state() == std::to_string(i));
 }
 
 TEST_CASE("2k.06 A send waits while the channel is full, and waiting sends get room in their order",

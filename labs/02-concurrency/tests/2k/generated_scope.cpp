@@ -52,8 +52,7 @@ class Model {
     }
   }
 
-  // The contract does not say what a join does after an earlier join has thrown, so the test then
-  // starts a new scope.
+  // The contract: "After a join has thrown, the scope may only be destroyed."
   void poll_join(Dice& dice) {
     const bool has_new_waker = dice.one_in(2);
     announce("poll join", waker_words(has_new_waker));

@@ -3,6 +3,7 @@
 
 // 2k: tasks that end before the block that started them does. The time is virtual.
 #include <testkit/catch.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/async/driver.hpp>
 #include <patina/async/flag_waker.hpp>
@@ -13,6 +14,7 @@
 #include <patina/timer.hpp>
 
 #include <chrono>
+#include <optional>
 #include <stdexcept>
 #include <stop_token>
 #include <string>
@@ -142,6 +144,24 @@ static Task<> fails_second() {
   throw std::logic_error("the second failure");
 }
 
+// Polls its join as soon as it is woken, as a simple executor may.
+struct JoinsInWake final : patina::Wakeable {
+  explicit JoinsInWake(TaskScope& scope) : join(scope.join()) {}
+  void wake() noexcept override {
+    if (answer != "pending") return;
+    const patina::Waker self(patina::CountedPtr<JoinsInWake>::share(*this));
+    patina::Context context(self);
+    try {
+      if (join->poll(context).is_ready()) answer = "it returns";
+    } catch (const std::runtime_error&) {
+      answer = "it throws";
+    }
+    if (answer != "pending") join.reset();
+  }
+  std::optional<patina::ScopeJoin> join;
+  std::string answer = "pending";
+};
+
 TEST_CASE(
     "2k.27 Only a failure asks for a stop, and join throws the first one, even if it comes late",
     "[2k.27]") {
@@ -163,6 +183,14 @@ TEST_CASE(
   other.spawn(fails_after(1ms));
   executor.block_on(patina::sleep_for(5ms));
   CHECK(other.stop_token().stop_requested());
+  step_about("async.scope-failure",
+             "let a child fail, while a task waits that polls join in its wake");
+  TaskScope third(executor);
+  third.spawn(fails_after(1ms));
+  const auto joiner = patina::CountedPtr<JoinsInWake>::make(third);
+  joiner->wake();
+  executor.block_on(patina::sleep_for(5ms));
+  CHECK(joiner->answer == "it throws");
 }
 
 TEST_CASE("2k.28 join and stopped wake the Waker of their latest poll", "[2k.28]") {

@@ -13,6 +13,7 @@
 #include <memory>
 #include <new>
 #include <optional>
+#include <string>
 #include <string_view>
 
 using namespace testkit;
@@ -21,6 +22,23 @@ using patina::EpollReactor;
 using patina::FlagWaker;
 using patina::IoSource;
 using patina::Trigger;
+
+// When woken, reads until the read is pending, as a simple executor would.
+struct ReadsInWake final : patina::Wakeable {
+  explicit ReadsInWake(IoSource& own) : source(own) {}
+  void wake() noexcept override {
+    const patina::Waker self(patina::CountedPtr<ReadsInWake>::share(*this));
+    Context context(self);
+    std::array<char, 4> room{};
+    for (int tries = 0; tries < 4; ++tries) {
+      auto count = source.read(room).poll(context);
+      if (!count.is_ready()) return;
+      received += (*count).value_or(0);
+    }
+  }
+  IoSource& source;
+  std::size_t received = 0;
+};
 
 TEST_CASE("2l.16 A read that is woken in vain waits again, and is woken again", "[2l.16]") {
   for (const auto trigger : {patina::Trigger::edge, patina::Trigger::level}) {
@@ -41,6 +59,20 @@ TEST_CASE("2l.16 A read that is woken in vain waits again, and is woken again", 
       REQUIRE(flag.wakes() > wakes_before);
       step("take the byte before the task is polled");
       REQUIRE(patina::read_some(left.get(), room).has_value());
+    }
+  }
+  for (const auto trigger : {Trigger::edge, Trigger::level}) {
+    step(std::string(trigger == Trigger::edge ? "by edge" : "by level") +
+         ": write three bytes one by one, to a task that reads and waits again within its wake");
+    EpollReactor reactor;
+    const auto [left, right] = patina::socket_pair();
+    IoSource source(reactor, left.get(), trigger);
+    const auto task = patina::CountedPtr<ReadsInWake>::make(source);
+    task->wake();
+    for (std::size_t sent = 1; sent <= 3; ++sent) {
+      REQUIRE(patina::write_some(right.get(), std::string_view("x")).has_value());
+      reactor.look();
+      REQUIRE(task->received == sent);
     }
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 2b under the explorer: waiting for a change.
+// 2b under the explorer: guards in two threads, and waiting for a change.
 #include <testkit/catch.hpp>
 #include <testkit/explore.hpp>
 
@@ -24,6 +24,23 @@ struct Stock {
   patina::rt::cell<int> pieces{0};
 };
 static bool is_empty(const Stock& stock) { return stock.pieces.get() == 0; }
+
+TEST_CASE("2b.37 Two threads with guards of one Mutex never use its value at the same time",
+          "[2b.37]") {
+  step("let two threads lock, take the guard out of the Result, and add 1");
+  explore::explore([] {
+    const Mutex<Stock> stock;
+    const auto add = [&] {
+      auto guard = stock.lock().value();
+      guard->pieces.set(guard->pieces.get() + 1);
+    };
+    thread other(add);
+    add();
+    other.join();
+    auto guard = stock.lock().value();
+    testkit::check(guard->pieces.get() == 2, "no addition is lost");
+  });
+}
 
 TEST_CASE(
     "2b.20 A waiting thread is woken, whether the notification comes before or after the unlock",
@@ -89,6 +106,20 @@ TEST_CASE("2b.22 notify_all wakes every thread that waits", "[2b.22]") {
       auto guard = stock.lock().value();
       guard->pieces.set(1);
     }
+    changed.notify_all();
+    second.join();
+    third.join();
+  });
+  step("let two threads wait on one Condvar, each with a Mutex of its own");
+  explore::explore({.plan = explore::Plan::random, .executions_max = 100}, [] {
+    const Mutex<Stock> stocks[2];
+    const Condvar changed;
+    const auto wait = [&](int index) {
+      auto guard = stocks[index].lock().value();
+      changed.wait_while(guard, is_empty);
+    };
+    thread second(wait, 0), third(wait, 1);
+    for (const Mutex<Stock>& stock : stocks) stock.with([](Stock& held) { held.pieces.set(1); });
     changed.notify_all();
     second.join();
     third.join();

@@ -118,4 +118,11 @@ TEST_CASE("2b.34 wait_while does not wait if its predicate is false from the sta
     office.counts.get_mut().tickets = 1;
     office.take(false);
   });
+  step("call wait_while with a predicate that takes the ticket: it gets the value itself, once");
+  explore::explore([] {
+    const patina::Mutex<int> tickets(2);
+    auto guard = tickets.lock().value();
+    patina::Condvar().wait_while(guard, [](int& left) { return left-- == 0; });
+    check(*guard == 1, "a predicate that returns false is not called again");
+  });
 }

@@ -15,6 +15,7 @@
 #include <patina/scope.hpp>
 
 #include <stdexcept>
+#include <utility>
 
 using namespace testkit;
 using patina::call;
@@ -40,12 +41,29 @@ static int write_page(Lent<Page> page) {
 static int seven() { return 7; }
 static void throw_at_once() { throw std::runtime_error("left"); }
 
+// Writes the page when it is destroyed.
+struct Pen {
+  explicit Pen(const Page& its_page) : page(&its_page) {}
+  Pen(Pen&& other) noexcept : page(std::exchange(other.page, nullptr)) {}
+  ~Pen() {
+    if (page != nullptr) page->words.set(300);
+  }
+  const Page* page;
+  PATINA_UNSAFE_SEND(Pen, true);
+};
+
 TEST_CASE("2d.01 Writes by a thread of a scope can be read after the scope", "[2d.01]") {
   step("let a thread write a page, and read it when the scope is over");
   explore::explore([] {
     const Page page;
     patina::scope([&](Scope& s) { s.spawn(write_page, lend(page)); });
     check(page.words.get() == 300, "the page has 300 words after the scope");
+  });
+  step("give a thread an argument whose destructor writes the page: that is over too");
+  explore::explore([] {
+    const Page page;
+    patina::scope([&](Scope& s) { s.spawn([](const Pen&) {}, Pen(page)); });
+    check(page.words.get() == 300, "a thread's arguments are destroyed before the scope ends");
   });
 }
 
@@ -212,4 +230,21 @@ TEST_CASE("2d.34 If a thread throws before the body does, the caller gets the th
     }
     check(false, "scope passes on the thread's exception, which came first");
   });
+  for (const bool older_throws_first : {true, false}) {
+    step(older_throws_first ? "let two threads throw, in the order in which they were spawned"
+                            : "let two threads throw, the one that was spawned later first");
+    explore::explore({.plan = explore::Plan::random, .executions_max = 50}, [&] {
+      const Door door;
+      try {
+        patina::scope([&](Scope& s) {
+          s.spawn(older_throws_first ? throw_and_open : throw_behind, lend(door));
+          s.spawn(older_throws_first ? throw_behind : throw_and_open, lend(door));
+        });
+      } catch (int) {
+        return;
+      } catch (const std::runtime_error&) {
+      }
+      check(false, "scope passes on the exception that was thrown first");
+    });
+  }
 }

@@ -13,6 +13,7 @@
 #include <cstddef>
 #include <stdexcept>
 #include <string>
+#include <utility>
 #include <vector>
 
 using namespace testkit;
@@ -170,6 +171,21 @@ TEST_CASE("2d.35 parallel_for and reduce share two items between two workers", "
     return par(0, 2).map(one_if_met).reduce(0, [](int a, int b) { return a + b; });
   });
   CHECK(met == 2);
+  if (testkit::broken_rules() > 0) return;
+  step("let three items wait for each other in a pool of three, in reduce and in collect");
+  Pool three(3);
+  three.install([] {
+    const auto meet_two_others = [](std::size_t) {
+      ++here;
+      check(eventually([] { return here >= 3 || testkit::broken_rules() > 0; }),
+            "three workers share three items");
+      return 1;
+    };
+    here = 0;
+    static_cast<void>(par(0, 3).map(meet_two_others).reduce(0, [](int a, int b) { return a + b; }));
+    here = 0;
+    static_cast<void>(par(0, 3).map(meet_two_others).collect());
+  });
 }
 
 static patina::rt::atomic<int> moves{0};
@@ -180,6 +196,25 @@ struct Parcel {  // counts its moves, and can't be copied
   Parcel& operator=(Parcel&&) noexcept { return ++moves, *this; }
   PATINA_UNSAFE_SEND(Parcel, true);
 };
+
+static void check_split(std::size_t size, std::size_t piece) {
+  using Range = std::pair<std::size_t, std::size_t>;
+  const auto leaf = [piece](std::size_t first, std::size_t last) {
+    check(last - first <= piece, "a range that is larger than a piece is split");
+    return Range(first, last);
+  };
+  const auto merge = [piece](Range left, Range right) {
+    check(left.second == right.first, "pool.order-kept", "merge gets two neighbours, in order");
+    const std::size_t whole = right.second - left.first;
+    const std::size_t half = left.second - left.first;
+    check(whole > piece, "a range that is no larger than a piece is not split");
+    check(half == whole / 2 || half == (whole + 1) / 2, "a range is split in halves");
+    return Range(left.first, right.second);
+  };
+  const Range all =
+      patina::split_reduce(5, 5 + size, piece, patina::trust(leaf), patina::trust(merge));
+  check(all == Range(5, 5 + size), "pool.order-kept", "the pieces cover the range");
+}
 
 TEST_CASE(
     "2d.36 A range is halved down to the size of a piece, and collect moves each item only a few "
@@ -200,4 +235,10 @@ TEST_CASE(
   };
   CHECK(pool.install(parcels).size() == 1024);
   CHECK(moves.load() <= 4 * 1024);
+  step("split ranges of 1 to 40 indices that begin at 5, with pieces of at most 1 to 4");
+  pool.install([] {
+    for (std::size_t piece = 1; piece <= 4; ++piece)
+      for (std::size_t size = 1; size <= 40 && broken_rules() == 0; ++size)
+        check_split(size, piece);
+  });
 }

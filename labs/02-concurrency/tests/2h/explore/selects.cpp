@@ -12,8 +12,11 @@
 #include <patina/ticks.hpp>
 
 #include <chrono>
+#include <deque>
 #include <optional>
+#include <type_traits>
 #include <utility>
+#include <vector>
 
 using namespace testkit;
 using namespace patina;
@@ -31,6 +34,19 @@ TEST_CASE("2h.09 A select that sleeps is woken by whichever channel gets a messa
     check(select(on_recv(one.receiver, ignore), on_recv(other.receiver, take)) == 1,
           "the second got a message");
     check(received == 7, "that message");
+    thread.join();
+  });
+  step("sleep in a select of 40 cases, and send into the channel of the last one");
+  explore::explore({.plan = explore::Plan::random, .executions_max = 2}, [] {
+    const auto idle = bounded<int>(1);
+    const auto last = bounded<int>(1);
+    std::deque<RecvCase<int, std::remove_const_t<decltype(ignore)>>> many;
+    std::vector<SelectCase*> all;
+    while (all.size() < 40)
+      all.push_back(&many.emplace_back(all.size() < 39 ? idle.receiver : last.receiver, ignore));
+    rt::thread thread([&] { check(choose(all, 0, Patience::forever()) == 39U, "it is woken"); });
+    explore::await_sleep_of_others();
+    check(last.sender.send(7).has_value(), "there is a receiver");
     thread.join();
   });
 }
@@ -215,5 +231,16 @@ TEST_CASE(
     check(outcome(clock.try_recv()) == "empty", "missed ticks are not repeated");
     check(clock.recv()->due == start + milliseconds(65),
           "the next is due a period from now, at 65 ms");
+  });
+  step("after 1 ms, ask tick(1500 microseconds) and after(250 microseconds) when they are due");
+  explore::explore([] {
+    using std::chrono::microseconds;
+    const auto start = rt::clock::now();
+    const auto clock = tick(microseconds(1500));
+    const auto once = after(microseconds(250));
+    rt::this_thread::sleep_until(start + milliseconds(1));
+    check(once.recv()->due == start + microseconds(250), "ticks.due", "it was due at 0.25 ms");
+    check(clock.recv()->due == start + microseconds(1500), "ticks.due", "a tick is due at 1.5 ms");
+    check(clock.recv()->due == start + microseconds(3000), "ticks.due", "the next is due at 3 ms");
   });
 }

@@ -150,4 +150,15 @@ TEST_CASE("2i.19 Items of any number and in any order are sorted by the given co
       sort_one(dice, 4097 + dice.below(2000), shapes[i]);
     });
   }
+  if (broken_rules() > 0) return;
+  step("sort 66,000 ints of 1000 values, in a pool of 3");
+  const bool is_sorted = patina::Pool(3).install([] {
+    std::vector<int> items(66'000);
+    for (int i = 0; i < 66'000; ++i) items[i] = i * 7919 % 1000;
+    patina::parallel_sort(items);
+    for (int i = 0; i < 66'000; ++i)
+      if (items[i] != i / 66) return false;
+    return true;
+  });
+  check(is_sorted, "the result has the same items, sorted");
 }

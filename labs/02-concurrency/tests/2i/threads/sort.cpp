@@ -5,6 +5,7 @@
 #include <testkit/catch.hpp>
 #include <testkit/noted_call.hpp>
 #include <testkit/pauses.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/base/random.hpp>
 #include <patina/deque.hpp>
@@ -75,6 +76,17 @@ TEST_CASE("2i.08 Items that can only be moved are sorted too", "[2i.08]") {
                        const std::unique_ptr<std::string>& b) { return *a < *b; };
   parallel_sort(texts, less);
   CHECK(std::is_sorted(texts.begin(), texts.end(), less));
+  step("sort vectors, which are empty after a move onto themselves; then sort them again");
+  for (const std::size_t size : {2U, 15U, 300U}) {
+    std::vector<std::vector<std::uint64_t>> lists;
+    for (const auto number : random_numbers(size, 50)) lists.push_back({number});
+    auto expected = lists;
+    std::sort(expected.begin(), expected.end());
+    for (int round = 0; round < 2; ++round) {
+      parallel_sort(lists);
+      check(lists == expected, "the result has the same items, sorted");
+    }
+  }
 }
 
 static patina::rt::atomic<std::uint64_t> comparisons{0};
@@ -243,6 +255,11 @@ TEST_CASE(
       REQUIRE(items_lost == 0);
     }
   }
+  step_about("deque.never-quadratic", "sort 4096 unique_ptrs against the adversary, with no throw");
+  std::vector<std::unique_ptr<int>> boxes;
+  for (const int item : adversary.begin(4096, 0)) boxes.push_back(std::make_unique<int>(item));
+  parallel_sort(boxes, boxed_less);
+  CHECK(adversary.calls < 8 * 12 * 4096);  // 8 n log n
 }
 
 static patina::rt::atomic<int> comparers{0};
