@@ -51,7 +51,7 @@ STEPS: dict[str, list[Step]] = {
         Step(["deque_is_there"]),
         Step(["partition the items", "sort a few items", "choose a pivot"],
              {r"run.size\(\) > (200|4096|std::max.*)": "false", r"has_before && ": "false && ",
-              r"is_plain = .*": "is_plain = false;"}),
+              r"is_plain =[^;]*;": "is_plain = false;"}),
     ],
     "2j": [
         Step(["dropping a guard", "put the call into a bag", "outlives its guards", "write down, where all",

@@ -36,9 +36,11 @@ TEST_CASE("1d.19 Owner::make forwards its arguments to the constructor that pare
   step("make a vector from 2 and 5: it must hold two fives");
   CHECK(*Owner<std::vector<int>>::make(2, 5) == std::vector<int>{5, 5});
   step(std::string("make eight Owners") + kDelicate);
-  std::vector<Owner<Delicate>> owners;
-  while (owners.size() < 8) owners.push_back(Owner<Delicate>::make(Delicate(7)));
-  for (const Owner<Delicate>& owner : owners) REQUIRE(owner->state() == "7");
+  struct Made {  // needs no move of an Owner, which is a later step of the page
+    Owner<Delicate> owner = Owner<Delicate>::make(Delicate(7));
+  };
+  const Made eight[8]{};
+  for (const Made& made : eight) REQUIRE((*made.owner).state() == "7");
 }
 
 static void check_owner_is_gone(Owner<int>& owner, const std::string& name) {
