@@ -5,6 +5,7 @@
 #include <testkit/awkward.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/heap_growth.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/rc.hpp>
 

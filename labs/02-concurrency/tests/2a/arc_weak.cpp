@@ -4,6 +4,7 @@
 // 2a: an ArcWeak in one thread, and what may go to another one.
 #include <testkit/catch.hpp>
 #include <testkit/reentrant.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/arc.hpp>
 #include <patina/base/forward.hpp>

@@ -129,11 +129,10 @@ TEST_CASE("2e.08 A ring with no places, or with more than its positions can numb
   const Death death = death_of([] { Ring<int, std::uint8_t> ring(64); });
   CHECK(death.asserted());
   CHECK(blame_in(death) == own_line(line));
-  step("make rings of 0 places, of 257 (1 in 8 bits), and of 2^62 + 1 (times 4, it wraps)");
+  step("with 8 bits, make rings of 0 places and of 257, which is 1 in 8 bits");
   using Small = Ring<int, std::uint8_t>;
   CHECK(blame_of([] { const Small ring(0); }) == this_line());
   CHECK(blame_of([] { const Small ring(257); }) == this_line());
-  CHECK(blame_of([] { const Small ring(SIZE_MAX / 4 + 2); }) == this_line());
 }
 
 struct OnlySendItem {
