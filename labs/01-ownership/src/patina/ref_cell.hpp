@@ -21,7 +21,7 @@
 // Cost: one or two comparisons and one store to borrow, and one store to release. Without NDEBUG
 // the cell also stores that line: its use needs the same #ifndef.
 // Thread rule: one thread at a time, even for what is const (task 1f says so to the compiler).
-// See also: Rust's std::cell::RefCell.
+// See also: Rust's std::cell::RefCell. Its get_mut() is left out: it needs Rust's borrow checker.
 #pragma once
 
 #include <patina/base/assert.hpp>
@@ -44,7 +44,6 @@ namespace patina {
 template <class Count>
 struct Borrows {
   static_assert(std::signed_integral<Count>, "the sign tells readers from writers");
-
   Count count = 0;  // n > 0: n readers; n < 0: -n writers; 0: free
 #ifndef NDEBUG
   std::source_location first_taken_at{};  // the line of the first borrow since `count` was zero
@@ -237,8 +236,6 @@ class RefCell {
   [[nodiscard]] T into_inner(std::source_location where = std::source_location::current()) && {
     not_implemented("1c", "give up the value");
   }
-
-  // There is no get_mut(): it would need Rust's compiler, for which a `&mut` is the only reference.
 
  private:
   mutable T value_;
