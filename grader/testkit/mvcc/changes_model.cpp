@@ -88,13 +88,14 @@ std::vector<Timestamp> draw_passes(const DrawnHistory& rows, Dice& dice) {
   return passes;
 }
 
-void changes_on(const DrawnHistory& rows, Dice& dice) {
+void changes_on(const DrawnHistory& rows, Dice& dice, bool has_limit_zero) {
   if (!DrawnHistory::is_needed(dice)) return;
   const DrawnRange range = draw_range(rows, dice);
   Scan scan{range.begin, range.end, draw_boundary(rows, dice), 256, false, {}};
   scan.since = dice.one_in(4) ? rows.start + 12 : draw_boundary(rows, dice);
   if (*scan.since > scan.at) std::swap(*scan.since, scan.at);
   scan.limit = std::array<std::uint64_t, 6>{256, 1, 2, 3, UINT64_MAX, 1}[dice.below(6)];
+  if (has_limit_zero) scan.limit = 0;
   scan.passes = draw_passes(rows, dice);
   std::string passes = scan.passes.empty() ? "" : ", passing";
   for (const Timestamp start : scan.passes) passes += " " + to_string(start);
@@ -129,7 +130,8 @@ void changes_on(const DrawnHistory& rows, Dice& dice) {
 
 void check_changes(Dice& dice) {
   const DrawnHistory rows(dice, draw_versions);
-  for (int scans = 0; scans < 5; ++scans) changes_on(rows, dice);
+  for (int scans = 0; scans < 5; ++scans) changes_on(rows, dice, false);
+  changes_on(rows, dice, true);
 }
 
 }  // namespace testkit::mvcc

@@ -193,25 +193,31 @@ class CollectCase {
 // table names the one timestamp to compare with the safepoint. The request's other timestamps are
 // often later here, so that a solution which compares the wrong timestamp fails.
 void check_lateness(Dice& dice) {
-  const Timestamp safepoint{30};
-  const Timestamp at = safepoint + 2 - dice.below(5);
+  const Timestamp safepoint{dice.one_in(2) ? 1ULL << (32 + dice.below(31)) : 30};
+  Timestamp at = safepoint + 2 - dice.below(5);
+  if (dice.one_in(4)) at = Timestamp{dice.one_in(2) ? 2 : UINT64_MAX - 9};
   const Timestamp later = at + 1 + dice.below(8);
   Prewrite prewrite{at, "a", {{LockKind::put, "a", "x"}}, 1000, dice.one_in(2)};
   if (dice.one_in(2)) prewrite.for_update = later;
+  if (dice.one_in(3)) prewrite.secondaries.emplace();
+  Scan scan{"", std::nullopt, at, 10, dice.one_in(2), {}};
+  if (dice.one_in(3) && !scan.is_backward) scan.since = at;
+  const auto commit = dice.one_in(2) ? std::nullopt : std::optional(later);
+  const auto collect_step = static_cast<Collect::Step>(dice.below(3));
   const bool is_old = at <= safepoint;
   const std::array<std::pair<Request, bool>, 12> table = {
       {{Get{"a", at, {}}, at < safepoint},
-       {Scan{"", std::nullopt, at, 10, dice.one_in(2), {}}, at < safepoint},
+       {scan, at < safepoint},
        {prewrite, is_old},
        {Commit{at, later, {"a"}}, is_old},
        {Rollback{at, {"a"}}, is_old},
        {Hold{at, "a", later, 1000}, is_old},
-       {CheckStatus{"a", at, at, later}, false},
-       {Resolve{at, later, {"a"}}, false},
+       {CheckStatus{"a", at, at, later, dice.one_in(2)}, false},
+       {Resolve{at, commit, {"a"}}, false},
        {Heartbeat{"a", at, 1000}, false},
-       {CheckSecondaries{at, {"a"}, true}, false},
+       {CheckSecondaries{at, {"a"}, dice.one_in(2)}, false},
        {Release{at, {"a"}}, false},
-       {Collect{Collect::Step::remove, at, "", std::nullopt}, false}}};
+       {Collect{collect_step, at, "", std::nullopt}, false}}};
   for (const auto& [request, is_late] : table) {
     if (compiled::is_too_late(request, safepoint) == is_late) continue;
     const RuleScope scope("mvcc.safepoint");

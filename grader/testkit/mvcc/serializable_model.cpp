@@ -62,7 +62,6 @@ class SerializableModel : TracedWorld {
     if (dice.one_in(3)) range.end.reset();
     Scan scan{range.begin, range.end, start_, 100, dice.one_in(2), {}};
     if (dice.one_in(2)) scan.limit = 1 + dice.below(2);
-    if (is_full_last_page(scan)) ++scan.limit;
     step("the transaction scans " + range.show() + numbered(", limit ", scan.limit) +
          (scan.is_backward ? ", backwards" : ""));
     serializable_reach.count("Scan", others_.effect_on(reads_));
@@ -148,15 +147,6 @@ class SerializableModel : TracedWorld {
     serializable_reach.count("Get", others_.effect_on(reads_));
     static_cast<void>(read_past_locks(Get{key, start_, {}}));
     reads_.push_back({key, key + '\0'});
-  }
-
-  // Returns true iff the scan's page is exactly full and no more rows follow. The contract leaves
-  // open whether the range that was read then ends at the last row or at the scan's end, so the
-  // test avoids this case.
-  bool is_full_last_page(Scan scan) {
-    scan.passes = others_.older_starts();
-    const auto page = std::get<Scan::Answer>(store.execute_now(scan).value());
-    return page.rows.size() == scan.limit && !page.has_more;
   }
 
   // Sends a read. If locks block it, sends it again with the older transactions in `passes`, as a

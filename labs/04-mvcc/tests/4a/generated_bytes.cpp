@@ -108,7 +108,7 @@ static void check_decoding(const DrawnVersion& drawn, Dice& dice) {
   const std::size_t place = dice.below(key_size);
   bytes[place] = static_cast<char>(bytes[place] ^ static_cast<char>(dice.size(255)));
   bytes += encode_key("");
-  step("decode the beginnings of \"" + printable(bytes) + "\"");
+  step_about("mvcc.key-back", "decode the beginnings of \"" + printable(bytes) + "\"");
   key_reach.count("decode_key", drawn.kinds(false, true));
   key_reach.count("decode_version", drawn.kinds(true, true));
   for (std::size_t size = key_size - std::min<std::size_t>(key_size, 10); size <= bytes.size();

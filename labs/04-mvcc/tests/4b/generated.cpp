@@ -235,7 +235,9 @@ struct Reading {
     if (!DrawnHistory::is_needed(dice)) return;
     if (begin >= 1 && begin <= 3) request.begin = rows.keys[begin - 1].name;
     if (begin == 4) request.begin = rows.keys[0].name + '\0';
-    if (end >= 1 && end <= 3) request.end = std::max(request.begin, rows.keys[end - 1].name);
+    // The end may be before the beginning. Such a range has no keys.
+    if (end >= 1 && end <= 3) request.end = rows.keys[end - 1].name;
+    if (end == 4) request.end = rows.keys[1].name + '\0';
     DrawnHistory::Named named;
     std::vector<Scan::Row> expected;
     for (std::size_t index = 0; index < rows.keys.size(); ++index) {
@@ -267,6 +269,12 @@ static void check_history(Dice& dice) {
   reading.list_versions(index);
   reading.scan(false);
   reading.scan(true);
+  if (!dice.one_in(6) || rows.safepoint != Timestamp()) return;
+  step("a reader at 0, which is before every row");
+  Reading earliest{rows, dice};
+  earliest.get(index);
+  earliest.list_versions(index);
+  earliest.scan(dice.one_in(2));
 }
 
 TEST_CASE("4b.35 Reads are right with any keys, timestamps, limits and passes", "[4b.35]") {

@@ -39,8 +39,10 @@ TEST_CASE("4c.34 A large request handles all keys, and takes no more work for ea
     expect("prewrite again", 0, [&](auto& view) { return prewrite(view, first, {}); });
     const auto at_once = [&](auto& view) { return prewrite(view, rival, {}); };
     const auto blockers = expect("meet the locks", 0, at_once).blockers;
-    check(std::ranges::equal(blockers, second.keys, {}, &Blocker::key), "it names all, in order");
-    check(blockers.at(0).lock.primary == first.primary, "a lock has the whole primary key");
+    check(std::ranges::equal(blockers, second.keys, {}, &Blocker::key), "mvcc.conflict",
+          "it names all, in order");
+    check(blockers.at(0).lock.primary == first.primary, "mvcc.prewrite",
+          "a lock has the whole primary key");
     expect("commit", 2, [&](auto& view) { return commit(view, second); });
     expect("commit again", 0, [&](auto& view) { return commit(view, second); });
     REQUIRE(expect("commit in one phase", 1, at_once).committed.has_value());
@@ -139,7 +141,11 @@ static const Reach reach("4c", {"prewrite", "prewrite in one phase", "commit"},
                           {"prewrite in one phase", "own pessimistic lock"}});
 
 static const char* rule_of(const PrewriteFindings& findings, bool is_whole) {
-  if (findings.committed) return "mvcc.late-prewrite";
+  const auto is_own_rollback = [](const Prewrite::Conflict& conflict) {
+    return conflict.with == conflict.committed;
+  };
+  if (findings.committed || std::ranges::any_of(findings.conflicts, is_own_rollback))
+    return "mvcc.late-prewrite";
   if (!findings.may_lock()) return "mvcc.conflict";
   if (is_whole) return "mvcc.one-phase";
   return findings.has_own_lock ? "mvcc.late-prewrite" : "mvcc.prewrite";
@@ -198,8 +204,9 @@ static Commit::Answer expected_commit(const DrawnHistory& rows, const DrawnHisto
 }
 
 static void commit_on(const DrawnHistory& rows, Dice& dice) {
-  const DrawnHistory::Named named = DrawnHistory::draw_named(dice);
+  DrawnHistory::Named named = DrawnHistory::draw_named(dice);
   const bool is_early = dice.one_in(3);
+  if (dice.one_in(4)) named.push_back(named.front());
   if (!DrawnHistory::is_needed(dice)) return;
   // A transaction that is already committed must use the same commit timestamp again. Any other
   // transaction may try to commit just before a min_commit that a reader has raised.
@@ -230,6 +237,9 @@ static void check_history(Dice& dice) {
   prewrite_on(rows, dice, false);
   prewrite_on(rows, dice, true);
   commit_on(rows, dice);
+  if (!dice.one_in(10)) return;
+  step_about("mvcc.commit", "on these rows, commit no keys");
+  rows.expect(commit(rows.view(), {rows.start, rows.commit, {}}).batch, rows.keys);
 }
 
 TEST_CASE("4c.35 Both phases are right with any keys, histories and timestamps", "[4c.35]") {

@@ -177,11 +177,12 @@ static CheckStatus::State decide_status(KeyHistory& key, const CheckStatus& aske
   return rolled_back;
 }
 
-static void check_status_on(const DrawnHistory& rows, Dice& dice) {
+static void check_status_on(const DrawnHistory& rows, Dice& dice, bool is_now_newest) {
   DrawnHistory::Keys after = rows.keys;
   KeyHistory& key = after[rows.primary];
   const Timestamp moment = rows.draw_moment(dice);
   CheckStatus asked{key.name, rows.start, {}, draw_now(dice, rows.start, rows.ttl_ms)};
+  if (is_now_newest) asked.now = newest;  // as task 4h asks, to give a transaction up
   asked.reader = std::array{Timestamp(), moment, newest, moment}[dice.below(4)];
   asked.is_overdue = dice.one_in(2);
   asked.is_two_phase = key.is_async;  // otherwise execute() would give this request to task 4h
@@ -241,14 +242,24 @@ static void resolve_on(const DrawnHistory& rows, Dice& dice, std::optional<Times
   rows.expect(resolve(rows.view(), {rows.start, at, rows.names(named)}).batch, after);
 }
 
+static void check_no_keys(const DrawnHistory& rows) {
+  step_about("mvcc.rollback-limits", "on these rows, roll back no keys");
+  rows.expect(rollback(rows.view(), {rows.start, {}}).batch, rows.keys);
+  step_about("mvcc.resolve", "on these rows, resolve no keys");
+  for (const auto at : {std::optional(rows.commit), std::optional<Timestamp>()})
+    rows.expect(resolve(rows.view(), {rows.start, at, {}}).batch, rows.keys);
+}
+
 static void check_history(Dice& dice) {
   const DrawnHistory rows(dice);
   look_at_key(rows, dice, dice.below(3));
   roll_back_on(rows, dice);
-  check_status_on(rows, dice);
+  check_status_on(rows, dice, false);
   heartbeat_on(rows, dice);
   resolve_on(rows, dice, rows.commit);
   resolve_on(rows, dice, std::nullopt);
+  check_status_on(rows, dice, dice.one_in(2));
+  if (dice.one_in(10)) check_no_keys(rows);
 }
 
 TEST_CASE("4d.35 Locks are resolved with any keys, histories and timestamps", "[4d.35]") {

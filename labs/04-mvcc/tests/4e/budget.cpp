@@ -71,6 +71,13 @@ TEST_CASE(
   CHECK_ABOUT("client.cleans-up", world.locks() == 0);
 }
 
+// Lets another transaction commit x, so that a running transaction that writes x has a conflict.
+static void overwrite_x(MvccWorld& world) {
+  step("somebody else writes x meanwhile");
+  const Prewrite theirs{world.store.timestamp_now(), "x", {{LockKind::put, "x", "1"}}, 0, true};
+  static_cast<void>(world.store.execute_now(Request(theirs)));
+}
+
 TEST_CASE("4e.37 transact gives up if no answer comes, and if there is always a conflict",
           "[4e.37]") {
   TracedWorld world;
@@ -78,9 +85,7 @@ TEST_CASE("4e.37 transact gives up if no answer comes, and if there is always a 
   const auto body = [&](subject::Transaction& transaction) -> Task<Result<void, Unreachable>> {
     ++runs;
     transaction.put("x", "mine");
-    step("somebody else writes x meanwhile");
-    const Prewrite theirs{world.store.timestamp_now(), "x", {{LockKind::put, "x", "1"}}, 0, true};
-    static_cast<void>(world.store.execute_now(Request(theirs)));
+    overwrite_x(world);
     co_return Result<void, Unreachable>();
   };
   const auto outcome = world.run(subject::transact(world.wire, body));
@@ -95,37 +100,52 @@ TEST_CASE("4e.37 transact gives up if no answer comes, and if there is always a 
 }
 
 TEST_CASE("4e.54 transact commits nothing if its body gives Unreachable", "[4e.54]") {
+  for (const int conflicts : {0, 1}) {
+    TracedWorld world;
+    int runs = 0;
+    int prewrites_before = 0;
+    const auto body = [&](subject::Transaction& transaction) -> Task<Result<void, Unreachable>> {
+      transaction.put("x", "half");
+      if (++runs <= conflicts) {
+        overwrite_x(world);
+        co_return Result<void, Unreachable>();
+      }
+      prewrites_before = world.wire.count<Prewrite>();
+      const Unreachable silence{"the body got no answer"};
+      co_return patina::unexpected(silence);
+    };
+    step(conflicts == 0 ? "the body writes x, and then gives Unreachable"
+                        : "the same, but only in the second run, after a conflict");
+    CHECK_FALSE(world.run(subject::transact(world.wire, body)).has_value());
+    CHECK(world.wire.count<Prewrite>() == prewrites_before);
+  }
+}
+
+static void check_options(std::chrono::seconds patience, int conflicts) {
+  step("the patience is " + std::to_string(patience.count()) + " s; commits are lost for " +
+       (patience == 2s ? "8 s" : "20 s") + (conflicts > 0 ? "; the first run has a conflict" : ""));
   TracedWorld world;
-  const auto body = [](subject::Transaction& transaction) -> Task<Result<void, Unreachable>> {
-    transaction.put("x", "half");
-    const Unreachable silence{"the body got no answer"};
-    co_return patina::unexpected(silence);
+  int runs = 0;
+  const auto body = [&](subject::Transaction& transaction) -> Task<Result<void, Unreachable>> {
+    transaction.put("x", "1");
+    if (++runs <= conflicts) overwrite_x(world);
+    co_return Result<void, Unreachable>();
   };
-  step("the body writes x, and then gives Unreachable");
-  CHECK_FALSE(world.run(subject::transact(world.wire, body)).has_value());
-  CHECK(world.wire.count<Prewrite>() == 0);
+  world.wire.on_request = [&](const Request& request, int) {
+    const bool is_cut = world.now() < (patience == 2s ? 8s : 20s);
+    return is_cut && std::holds_alternative<Commit>(request) ? Wire::lose_request : Wire::arrives;
+  };
+  TransactionOptions options;
+  options.patience = patience;
+  const auto outcome = world.run(subject::transact(world.wire, body, options)).value();
+  CHECK(outcome.kind ==
+        (patience == 2s ? TransactionOutcome::undetermined : TransactionOutcome::committed));
 }
 
 TEST_CASE("4e.55 A transaction of transact waits for an answer as long as its options say",
           "[4e.55]") {
-  const auto body = [](subject::Transaction& transaction) -> Task<Result<void, Unreachable>> {
-    transaction.put("x", "1");
-    co_return Result<void, Unreachable>();
-  };
-  for (const std::chrono::seconds patience : {2s, 30s}) {
-    step("the patience is " + std::to_string(patience.count()) + " s; commits are lost for " +
-         (patience == 2s ? "8 s" : "20 s"));
-    TracedWorld world;
-    world.wire.on_request = [&](const Request& request, int) {
-      const bool is_cut = world.now() < (patience == 2s ? 8s : 20s);
-      return is_cut && std::holds_alternative<Commit>(request) ? Wire::lose_request : Wire::arrives;
-    };
-    TransactionOptions options;
-    options.patience = patience;
-    const auto outcome = world.run(subject::transact(world.wire, body, options)).value();
-    CHECK(outcome.kind ==
-          (patience == 2s ? TransactionOutcome::undetermined : TransactionOutcome::committed));
-  }
+  for (const int conflicts : {0, 1})
+    for (const std::chrono::seconds patience : {2s, 30s}) check_options(patience, conflicts);
 }
 
 TEST_CASE("4e.58 A commit takes a new timestamp each time that it is too early", "[4e.58]") {

@@ -32,7 +32,10 @@ struct SnapshotModel : MvccWorld {
     return transaction;
   }
   static std::string drawn_key(Dice& dice) {
-    const std::size_t number = dice.below(dice.one_in(8) ? 3 : 900);
+    const bool is_hot = dice.one_in(8);
+    const std::size_t number = dice.below(is_hot ? 3 : 900);
+    if (!is_hot && number == 0) return "";
+    if (number == 899) return "\xff\xff";
     return numbered("k", number / 3) + std::array<std::string, 3>{"", {'\0'}, "é"}[number % 3];
   }
   void write(Dice& dice) {
@@ -53,14 +56,17 @@ struct SnapshotModel : MvccWorld {
   void scan(Dice& dice) {
     if (std::exchange(scanned_at, values) == values && !dice.one_in(20)) return;
     Range range(dice.one_in(2) ? "" : drawn_key(dice));
-    if (dice.one_in(3)) range.end = std::max(range.begin, drawn_key(dice));
+    if (dice.one_in(3)) range.end = drawn_key(dice);
     if (dice.one_in(2)) range.limit = dice.size(600);
     range.is_backward = dice.one_in(2);
+    if (range.end && *range.end < range.begin && !dice.one_in(4))
+      std::swap(range.begin, *range.end);
+    if (dice.one_in(10)) range.limit = Range::no_limit - 1;
     step("scan [" + printable(range.begin + ", " + range.end.value_or("")) +
          numbered("), limit ", range.limit) + (range.is_backward ? ", backwards" : ""));
     std::vector<Pair> rows;
     for (const auto& [key, value] : own.seen)
-      if (value && key >= range.begin && key < range.end.value_or("l"))
+      if (value && key >= range.begin && (!range.end || key < *range.end))
         rows.push_back({key, *value});
     if (range.is_backward) std::reverse(rows.begin(), rows.end());
     rows.resize(std::min(rows.size(), range.limit));

@@ -4,22 +4,20 @@
 // 4e: which requests settle() sends, and what it returns. The clock always shows 5000 ms.
 #include <testkit/catch.hpp>
 #include <testkit/mvcc/checks.hpp>
+#include <testkit/mvcc/scripted_service.hpp>
 #include <testkit/mvcc/spoken.hpp>
-#include <testkit/notes.hpp>
 #include <testkit/reach.hpp>
 #include <testkit/sequences.hpp>
 
-#include <patina/executor.hpp>
 #include <patina/mvcc/settle.hpp>
 
 #include <cstdint>
-#include <map>
 #include <string>
 #include <utility>
-#include <variant>
 #include <vector>
 
 using namespace patina::mvcc;
+using testkit::ScriptedService;
 using testkit::step;
 
 namespace {
@@ -31,51 +29,6 @@ Blocker lock_of(std::string key, std::uint64_t start_ms, std::uint64_t ttl_ms) {
   const Timestamp start = make_timestamp(start_ms);
   return {std::move(key), {LockKind::put, "p", start, ttl_ms, start + 1, "x"}};
 }
-
-// A Service that gives the answers that the test has set, and records the requests.
-struct ScriptedService final : Service {
-  template <class T>
-  using Served = patina::Result<T, Unreachable>;
-
-  patina::Task<Served<Timestamp>> timestamp() override {
-    if (silent == "timestamp") co_return patina::unexpected(silence);
-    co_return make_timestamp(5000);
-  }
-  patina::Task<Served<Answer>> call(Request request) override {
-    Served<Answer> served = answer(request);
-    testkit::note_event("the client sends " + testkit::mvcc::details_of(request) + ": " +
-                        (served.has_value() ? testkit::mvcc::details_of(*served) : "no answer"));
-    co_return served;
-  }
-
-  Served<Answer> answer(const Request& request) {
-    if (const auto* const question = std::get_if<CheckStatus>(&request)) {
-      if (silent == "CheckStatus") return patina::unexpected(silence);
-      questions.push_back(*question);
-      return Answer(statuses[milliseconds_of(question->start)]);
-    }
-    if (silent == "Resolve") return patina::unexpected(silence);
-    const auto& resolve = std::get<Resolve>(request);
-    for (const std::string& key : resolve.keys)
-      resolved[key] = std::to_string(milliseconds_of(resolve.start)) +
-                      (resolve.commit ? " committed " + testkit::mvcc::in_full(*resolve.commit)
-                                      : " rolled back");
-    return Answer(Resolve::Answer{});
-  }
-
-  Served<Settled> settles(std::vector<Blocker> blockers, Timestamp reader = {}) {
-    for (const Blocker& each : blockers) testkit::note_event(testkit::mvcc::in_full(each));
-    return executor.block_on(settle(*this, std::move(blockers), reader));
-  }
-
-  std::map<std::uint64_t, CheckStatus::Answer> statuses;  // keyed by the start time in ms
-  std::string silent;                                     // the kind of request that gets no answer
-  std::vector<CheckStatus> questions;
-  std::map<std::string, std::string> resolved;  // by key
-  const Unreachable silence{"no answer came"};
-  patina::VirtualTime time;
-  patina::Executor executor{time};
-};
 
 const testkit::Reach reach("4e settle", {"settle for a reader", "settle for a writer"},
                            // This pair cannot occur, because a writer has no read timestamp.
@@ -179,6 +132,18 @@ void check_fate(Met& met, const ScriptedService& service, const Settled& settled
   }
 }
 
+// Checks that each CheckStatus describes its own transaction, whichever others were met with it.
+void check_questions(const Met& met, const ScriptedService& service, Timestamp reader) {
+  const bool is_overdue = met.start_ms + met.ttl_ms < 5000;
+  for (const CheckStatus& question : service.questions) {
+    if (question.start != make_timestamp(met.start_ms)) continue;
+    testkit::check(question.is_overdue == is_overdue, is_overdue ? "client.dead" : "client.alive",
+                   "is_overdue is set iff the time to live of this transaction's locks is over");
+    testkit::check(question.reader == reader, "client.readers-pass",
+                   "each CheckStatus names the reader");
+  }
+}
+
 // "One call may deal with the oldest transaction alone", so the test calls settle() repeatedly.
 void check_drawn_locks(testkit::Dice& dice) {
   const Timestamp reader = dice.one_in(2) ? make_timestamp(4000) : Timestamp();
@@ -204,6 +169,7 @@ void check_drawn_locks(testkit::Dice& dice) {
       std::swap(blockers[i], blockers[i - dice.below(i + 1)]);
     step(std::string(call) + " at " + testkit::mvcc::in_full(reader));
     settled = service.settles(blockers, reader).value();
+    for (const Met& met : all) check_questions(met, service, reader);
     for (Met& met : all) check_fate(met, service, settled, reader);
   }
   check_wait(all, settled, reader);

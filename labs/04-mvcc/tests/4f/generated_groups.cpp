@@ -126,7 +126,10 @@ struct CommitModel : LastWriteWorld {
     executor.run_until_stalled();
     check(commit || disk.jobs.empty(), "store.closed", "no new write begins");
     if (groups.empty()) return;
-    check(rows == groups[0].rows, "store.one-sync", "it has all batches that waited, in order");
+    const bool has_all_keys = std::ranges::equal(rows, groups[0].rows, {}, &Rows::value_type::first,
+                                                 &Rows::value_type::first);
+    check(rows == groups[0].rows, has_all_keys ? "store.in-order" : "store.one-sync",
+          "it has all batches that waited, in order");
     for (Handle& task : groups[0].tasks) {
       REQUIRE(task.is_finished());
       const GroupCommit::Outcome outcome = executor.block_on(std::move(task));
@@ -162,6 +165,7 @@ struct CommitModel : LastWriteWorld {
     if (!disk.jobs.empty()) return;
     for (const Handle& task : std::exchange(empty_ones, {}))
       check(task.is_finished(), "the task of an empty batch gets an answer");
+    const RuleScope scope(commit ? "store.own-outcome" : "store.closed");
     for (Handle& task : std::exchange(refused, {})) {
       REQUIRE(task.is_finished());
       check(!executor.block_on(std::move(task)), "a task whose batch is not written gets an error");

@@ -145,9 +145,15 @@ struct LatchModel : LatchWorld {
     if (tasks.empty()) return;
     const auto& [number, keys, task] = tasks[dice.below(tasks.size())];
     if (task->held || !task->is_polled) return;
-    step(numbered("wake task ", number) + " for no reason");
     reach.count("wake spuriously", *this);
-    task->waker.wake();
+    if (dice.one_in(2)) {
+      step(numbered("poll the acquire() of task ", number) + " with a new Waker from now on");
+      task->handle.reset();
+      task->handle.emplace(executor.spawn(Asker::hold(*task)));
+    } else {
+      step(numbered("wake task ", number) + " for no reason");
+      task->waker.wake();
+    }
     run_mostly(dice);
   }
 

@@ -8,9 +8,11 @@
 #include <testkit/reach.hpp>
 #include <testkit/sequences.hpp>
 
+#include <algorithm>
 #include <array>
 #include <bitset>
 #include <string>
+#include <utility>
 #include <vector>
 
 using namespace patina::mvcc;
@@ -121,68 +123,74 @@ namespace {
 
 const testkit::Reach waits_reach("4g deadlocks", {"wait", "refused wait", "stop", "pass_on"});
 
-// Transactions 1 to 5 compete for six keys, each of which has one holder at a time.
+// Transactions 1 to 5 compete for six keys. A key may get a new holder without a call of pass_on,
+// so two waits for one key may name different holders, even two waits of one transaction.
 struct WaitsModel {
   using Transactions = std::bitset<6>;
   struct Key {
     std::string name;
     std::size_t holder;
-    Transactions waiters{};
   };
+
   std::array<Key, 6> keys = {{{"a", 1}, {"b", 1}, {"c", 2}, {"d", 3}, {"e", 4}, {"f", 5}}};
+  std::vector<Wait> noted;  // each wait once
   NotedDeadlocks deadlocks;
 
   WaitsModel() { step("begin again, with a graph without waits"); }
 
-  bool leads(std::size_t from, std::size_t to) const {
+  bool leads(Timestamp from, Timestamp to) const {
     Transactions reached;
-    reached.set(from);
-    for (std::size_t pass = 0; pass < keys.size(); ++pass)
-      for (const Key& key : keys)
-        if ((key.waiters & reached).any()) reached.set(key.holder);
-    return reached.test(to);
+    reached.set(from.value());
+    for (std::size_t pass = 0; pass < reached.size(); ++pass)
+      for (const Wait& each : noted)
+        if (reached.test(each.waiter.value())) reached.set(each.holder.value());
+    return reached.test(to.value());
   }
 
   testkit::Kinds kinds() const {
-    Transactions waiting;
     bool has_cycle = false, has_line = false, has_two_keys = false, has_self_wait = false;
-    for (const Key& key : keys) {
-      has_line |= key.waiters.count() > 1;
-      has_two_keys |= (waiting & key.waiters).any();
-      has_self_wait |= key.waiters.test(key.holder);
-      waiting |= key.waiters;
-      for (std::size_t waiter = 1; waiter <= 5; ++waiter)
-        has_cycle |= waiter != key.holder && key.waiters.test(waiter) && leads(key.holder, waiter);
+    bool has_two_holders = false;
+    for (const Wait& one : noted) {
+      has_self_wait |= one.waiter == one.holder;
+      has_cycle |= one.waiter != one.holder && leads(one.holder, one.waiter);
+      for (const Wait& other : noted) {
+        has_line |= one.key == other.key && one.waiter != other.waiter;
+        if (one.waiter != other.waiter) continue;
+        has_two_keys |= one.key != other.key;
+        has_two_holders |= one.key == other.key && one.holder != other.holder;
+      }
     }
-    return {{"no waits", waiting.none()},
+    return {{"no waits", noted.empty()},
             {"several wait for one key", has_line},
             {"one waits for several keys", has_two_keys},
+            {"one waits for two holders of a key", has_two_holders},
             {"a holder still waits for its key", has_self_wait},
             {"a cycle that pass_on has left", has_cycle}};
   }
 
-  bool is_noted(const Wait& told) const {
-    for (const Key& key : keys)
-      if (key.name == told.key)
-        return key.holder == told.holder.value() && key.waiters.test(told.waiter.value());
-    return false;
+  bool is_noted(const Wait& told) const { return std::ranges::count(noted, told) > 0; }
+
+  bool waits_for(std::size_t waiter, const Key& key) const {
+    return std::ranges::any_of(noted, [&](const Wait& each) {
+      return each.waiter == Timestamp{waiter} && each.key == key.name;
+    });
   }
 
   void ask(Dice& dice) {
     Key& key = keys[dice.below(keys.size())];
     const std::size_t waiter = 1 + dice.below(5);
-    // Nobody calls pass_on for a key that nobody waits for.
-    if (key.waiters.none() && dice.one_in(4)) key.holder = 1 + dice.below(5);
-    const bool closes_cycle = leads(key.holder, waiter);
+    if (dice.one_in(4)) key.holder = 1 + dice.below(5);
+    const Wait asked{Timestamp{waiter}, Timestamp{key.holder}, key.name};
+    const bool closes_cycle = leads(asked.holder, asked.waiter);
     waits_reach.count(closes_cycle ? "refused wait" : "wait", *this);
     const Cycle cycle = wait(deadlocks, waiter, key.holder, key.name);
     if (!closes_cycle) {
       REQUIRE(cycle == Cycle{});
-      key.waiters.set(waiter);
+      if (!is_noted(asked)) noted.push_back(asked);
       return;
     }
     REQUIRE_FALSE(cycle.empty());
-    REQUIRE(cycle.front() == Wait{Timestamp{waiter}, Timestamp{key.holder}, key.name});
+    REQUIRE(cycle.front() == asked);
     Transactions named;
     for (std::size_t i = 0; i < cycle.size(); ++i) {
       REQUIRE(cycle[i].holder == cycle[(i + 1) % cycle.size()].waiter);
@@ -191,19 +199,20 @@ struct WaitsModel {
       testkit::check(!named.test(cycle[i].waiter.value()), "no transaction is twice in the cycle");
       named.set(cycle[i].waiter.value());
     }
-    // "It may also ask twice for one key", and is told the cycle then too. The contract does not
-    // say whether its first wait stays noted, so that wait ends here.
-    if (key.waiters.test(waiter)) end_wait(waiter, key);
+    // "If the second is refused, the first may stay or go", so the first wait ends here.
+    if (waits_for(waiter, key)) end_wait(waiter, key);
   }
 
-  void end_wait(std::size_t waiter, Key& key) {
+  void end_wait(std::size_t waiter, const Key& key) {
     step(std::to_string(waiter) + " does not wait for " + key.name + " any more");
     deadlocks.stop(Timestamp{waiter}, key.name);
-    key.waiters.reset(waiter);
+    std::erase_if(noted, [&](const Wait& each) {
+      return each.waiter == Timestamp{waiter} && each.key == key.name;
+    });
   }
 
   void stop(Dice& dice) {
-    Key& key = keys[dice.below(keys.size())];
+    const Key& key = keys[dice.below(keys.size())];
     const std::size_t waiter = 1 + dice.below(5);
     waits_reach.count("stop", *this);
     end_wait(waiter, key);
@@ -212,13 +221,18 @@ struct WaitsModel {
   void pass_on(Dice& dice) {
     Key& key = keys[dice.below(keys.size())];
     // The new holder may stop waiting before or after pass_on, but does before the next one.
-    if (key.waiters.test(key.holder)) end_wait(key.holder, key);
+    for (std::size_t each = 1; each <= 5; ++each)
+      if (is_noted({Timestamp{each}, Timestamp{each}, key.name})) end_wait(each, key);
     const std::size_t holder = 1 + dice.below(5);
-    if (key.waiters.test(holder) && dice.one_in(2)) end_wait(holder, key);
+    if (waits_for(holder, key) && dice.one_in(2)) end_wait(holder, key);
     waits_reach.count("pass_on", *this);
     key.holder = holder;
     step(std::to_string(key.holder) + " has " + key.name + " now");
     deadlocks.pass_on(key.name, Timestamp{key.holder});
+    for (Wait& each : std::exchange(noted, {})) {
+      if (each.key == key.name) each.holder = Timestamp{holder};
+      if (!is_noted(each)) noted.push_back(each);
+    }
   }
 
   void compare() const {}  // only wait() has an answer

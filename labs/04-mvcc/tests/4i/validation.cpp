@@ -78,6 +78,20 @@ TEST_CASE("4i.19 A read of a missing key counts as a read of this key, and of no
   CHECK_ABOUT("serial.no-false-alarm", outcome(std::string("a\0", 2)) == Outcome::committed);
 }
 
+// A page that has exactly `limit` rows, and says that no more follow, has shown its whole range.
+static void check_full_last_page(bool is_backward) {
+  ValidationWorld world;
+  world.change("c");
+  world.start = world.store.timestamp_now();
+  step(std::string("the transaction scans [b, e) with limit 1") +
+       (is_backward ? ", backwards" : ""));
+  const Scan scan{"b", "e", world.start, 1, is_backward, {}};
+  if (world.run(ask(world.service, scan)).value().has_more) return;  // task 4b allows this answer
+  world.change(is_backward ? "b" : "d");
+  world.prewrite();
+  CHECK(world.commit() == Outcome::rolled_back);
+}
+
 TEST_CASE("4i.20 A scan that has shown all its rows has read its whole range, and nothing else",
           "[4i.20]") {
   const auto outcome = [](bool is_backward, const std::string& changed) {
@@ -95,6 +109,7 @@ TEST_CASE("4i.20 A scan that has shown all its rows has read its whole range, an
   CHECK(outcome(false, "d") == Outcome::rolled_back);
   CHECK_ABOUT("serial.no-false-alarm", outcome(true, "a") == Outcome::committed);
   CHECK_ABOUT("serial.no-false-alarm", outcome(false, "e") == Outcome::committed);
+  for (const bool is_backward : {false, true}) check_full_last_page(is_backward);
 }
 
 TEST_CASE("4i.21 Each Commit is checked anew, against the reads of its own transaction",

@@ -34,7 +34,7 @@ class Deadlocks {
         next.push_back(to);
       }
     }
-    holders_[{wait.waiter, wait.key}] = wait.holder;
+    holders_.emplace(std::pair(wait.waiter, wait.key), wait.holder);
     return {};
   }
 
@@ -54,7 +54,7 @@ class Deadlocks {
     return path;
   }
 
-  std::map<std::pair<Timestamp, std::string>, Timestamp> holders_;  // by waiter and key
+  std::multimap<std::pair<Timestamp, std::string>, Timestamp> holders_;  // by waiter and key
 };
 
 }  // namespace patina::mvcc

@@ -56,6 +56,10 @@ class Serializable final : public Service {
     if (start_ != at) readings_.clear();
     start_ = at;
     readings_.push_back({request, answer});
+    // A last page has also shown that no row follows, so ask for one more when reading again.
+    Scan* const page = std::get_if<Scan>(&readings_.back().question);
+    if (page != nullptr && !std::get<Scan::Answer>(answer).has_more)
+      page->limit = std::get<Scan::Answer>(answer).rows.size() + 1;
   }
 
   static bool shows_the_same(const Answer& one, const Answer& other) {
