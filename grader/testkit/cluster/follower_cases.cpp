@@ -20,8 +20,9 @@ namespace {
 const Reach follower_reach("5j follower", {"read a Get", "read a Scan"});
 
 AskRegion draw_read_question(Dice& dice) {
-  const Timestamp at = draw_read_timestamp(dice);
-  const std::vector<Timestamp> passes(dice.below(2), at + 7);
+  const Timestamp drawn = draw_read_timestamp(dice);
+  const Timestamp at = dice.one_in(8) ? patina::mvcc::newest : drawn;
+  const std::vector<Timestamp> passes(dice.below(2), drawn + 7);
   const std::string key(dice.below(3), 'k');
   AskRegion asked{patina::cluster::first_region, Epoch{1 + dice.below(2)},
                   patina::mvcc::Get{key, at, passes}, true};

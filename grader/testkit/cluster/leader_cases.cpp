@@ -26,6 +26,12 @@ class DrawnLeader final : public patina::cluster::LeadingReplica {
     at_ = draw_read_timestamp(dice_);
     is_leading_ = !dice_.one_in(3);
     log_when_noted_.reset();
+    // A read at `newest` arrives with the timestamp 0. It has no snapshot that a commit could
+    // change, so it needs only the committed entries, even if the leader does not note it.
+    if (dice_.one_in(8)) {
+      at_ = Timestamp();
+      log_when_noted_ = committed_;
+    }
     confirmations_ = 0;
     step("read_point at " + to_string(at_) + "; " + log_words());
     const Reply reply = stage.ended(read_point(*this, at_));

@@ -40,7 +40,7 @@ RegionSeen draw_region(const std::vector<NodeId>& nodes, const Limits& limits, s
   std::vector<NodeId> free = nodes;
   std::size_t voters = limits.replicas;
   if (random.chance(2, calm)) voters = random.chance(1, 8) ? 1 : voters - 1 + random.below(5);
-  members.voters = take_nodes(free, voters, random);
+  members.voters = take_nodes(free, std::max<std::size_t>(voters, 1), random);
   if (random.chance(1, calm)) members.learners = take_nodes(free, 1 + random.below(3), random);
   for (const NodeId node : members.learners)
     if (random.chance(1, 2))
@@ -79,14 +79,18 @@ std::chrono::milliseconds draw_silence(const Limits& limits, std::uint64_t calm,
   return is_late && random.chance(1, 3) ? limits.silent_after - milliseconds(1) : milliseconds(0);
 }
 
-PictureCase draw_picture(Random& random) {
+// A tiny cluster has one to four nodes, which may be fewer than limits.replicas. It often keeps
+// only one replica of each region.
+PictureCase draw_picture(Random& random, bool is_tiny) {
   PictureCase drawn{{}, draw_limits(random)};
+  if (is_tiny && random.chance(2, 3)) drawn.limits.replicas = 1;
   const Limits& limits = drawn.limits;
   const std::uint64_t calm = std::uint64_t{2} << random.below(7);
   const std::uint64_t gap = random.chance(1, 8) ? 1ULL << 32 : 2;
   std::vector<NodeId> nodes;
   NodeId id;
-  for (std::uint64_t left = limits.replicas + random.below(6); left > 0; --left) {
+  const std::uint64_t size = is_tiny ? 1 + random.below(4) : limits.replicas + random.below(6);
+  for (std::uint64_t left = size; left > 0; --left) {
     id = id + (random.chance(1, 6) ? gap : 1);
     drawn.picture.nodes.push_back({id, draw_silence(limits, calm, random)});
     nodes.insert(random.chance(1, 2) ? nodes.begin() : nodes.end(), id);
@@ -141,7 +145,7 @@ std::optional<PictureCase> find_misjudged_picture(int count, InstructionsFor ins
   };
   Random random(seed());
   for (int i = 0; i < count; ++i) {
-    PictureCase drawn = draw_picture(random);
+    PictureCase drawn = draw_picture(random, i >= count - count / 7);
     if (!fails(drawn)) continue;
     for (auto place = std::ssize(drawn.picture.regions) - 1; place >= 0; --place) {
       PictureCase smaller = drawn;

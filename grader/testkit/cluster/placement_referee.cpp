@@ -176,7 +176,7 @@ class Referee {
       if (nodes_[node].leads < nodes_[next].leads) next = node;
     if (nodes_[region.leader].leads >= nodes_[next].leads + 2) return {{5, Kind::lead, next}};
     const std::optional<NodeId> node = may_move_ ? target(region) : std::nullopt;
-    if (!node) return no_rule;
+    if (!node || region.members.voters.size() == 1) return no_rule;
     const NodeId leaving = fullest(region.members.voters, region.leader);
     if (nodes_[leaving].replicas < nodes_[*node].replicas + 2) return no_rule;
     Rulings allowed{{6, Kind::add_learner, *node}};

@@ -167,7 +167,7 @@ Kinds zone_kinds(const ZoneCase& drawn) {
 
 }  // namespace
 
-ZoneCase draw_any_zone_case(Random& random, std::uint64_t size) {
+ZoneCase draw_zone_case(Random& random, std::uint64_t size) {
   ZoneCase drawn = draw_zoned_region(random, size);
   answer_outlives(drawn);
   answer_place(drawn);
@@ -183,16 +183,10 @@ ZoneCase draw_any_zone_case(Random& random, std::uint64_t size) {
   return drawn;
 }
 
-ZoneCase draw_zone_case(Random& random, std::uint64_t size) {
-  ZoneCase drawn;
-  while (drawn.members.voters.size() < 2) drawn = draw_any_zone_case(random, size);
-  return drawn;
-}
-
 NodeId ZoneCase::judged_removal(NodeId answer) const {
   const bool is_dead_follower = has(members.voters, answer) && answer != leader &&
                                 site_of(sites, answer).health == Health::dead;
-  return is_dead_follower ? goes_first : answer;
+  return is_dead_follower || members.voters.size() == 1 ? goes_first : answer;
 }
 
 std::string ZoneCase::story() const {

@@ -233,6 +233,46 @@ static void check_large_loads() {
   check(node.sent.size() == 2201, "calls.refusal", "all questions are refused");
 }
 
+// A handler that passes its question on to node 3. Its destructors use the Calls again: they drop
+// that call, and send a message to node 4.
+static patina::Task<std::string> forward_question(Calls& calls, std::string question) {
+  struct Farewell {
+    Calls& calls;
+    ~Farewell() { calls.tell(NodeId{4}, "ended"); }
+  };
+  const Farewell farewell{calls};
+  const auto answer = co_await calls.call(NodeId{3}, std::move(question), Time(1h));
+  co_return answer ? *answer : "no answer";
+}
+
+static void check_forwarding(const std::string& ending) {
+  step("a handler calls node 3, and tells node 4 when it is destroyed; it ends by " + ending);
+  testkit::cluster::CallsModel node({});
+  node.calls->on_question([&](NodeId, std::string question, Time) {
+    return forward_question(*node.calls, std::move(question));
+  });
+  const WiredNode::Key outer{NodeId{2}, 7};
+  node.next.deadline = Time(1s);
+  node.arrive(FrameKind::question, outer, "get");
+  node.pass(0s);
+  const WiredNode::Key inner{NodeId{3}, node.last.id};
+  node.must_send = {{FrameKind::question, inner, "get"},
+                    {FrameKind::message, {NodeId{4}, 0}, "ended"}};
+  if (ending == "an answer") {
+    node.arrive(FrameKind::answer, inner, "1");
+    node.must_send.insert({FrameKind::answer, outer, "1"});
+  } else {
+    node.must_send.insert({FrameKind::cancel, inner, ""});
+  }
+  if (ending == "a cancel") node.arrive(FrameKind::cancel, outer);
+  if (ending == "close()") {
+    node.calls->close();
+    node.must_send.insert({FrameKind::refusal, outer, ""});
+  }
+  node.pass(ending == "its deadline" ? 1s : 0s);
+  node.compare_frames();
+}
+
 TEST_CASE("5a.32 In any sequence, each call and each question ends once, and in time", "[5a.32]") {
   using Draw = CallsGenerator;
   std::vector operations = {&Draw::ask,     &Draw::question, &Draw::poll,        &Draw::reply,
@@ -245,5 +285,7 @@ TEST_CASE("5a.32 In any sequence, each call and each question ends once, and in 
     if (broken_rules() > 0) return;
     std::swap(operations[0], operations[1]);
   }
+  for (const char* const ending : {"an answer", "a cancel", "its deadline", "close()"})
+    check_forwarding(ending);
   check_large_loads();
 }

@@ -80,6 +80,15 @@ struct RegionModel {
     return batch;
   }
 
+  static void check_halves(const Region& old, const Divide& cut,
+                           const std::optional<Halves>& halves) {
+    const RuleScope scope("regions.split");
+    REQUIRE(halves.has_value() == (old.keys.has(cut.at) && cut.at != old.keys.begin));
+    if (!halves) return;
+    REQUIRE(halves->left == Region{old.group, {old.keys.begin, cut.at}, old.epoch + 1});
+    REQUIRE(halves->right == Region{cut.right, {cut.at, old.keys.end}, old.epoch + 1});
+  }
+
   void split(Dice& dice) {
     Region& region = regions[dice.below(regions.size())];
     const Region old = region;
@@ -90,12 +99,7 @@ struct RegionModel {
 
     reach.count("divide", Situation{old, std::nullopt, cut.at});
     const auto halves = divide(old, cut.at, cut.right);
-    REQUIRE(halves.has_value() == (old.keys.has(cut.at) && cut.at != old.keys.begin));
-    if (halves) {
-      REQUIRE(halves->left == Region{old.group, {old.keys.begin, cut.at}, old.epoch + 1});
-      REQUIRE(halves->right == Region{cut.right, {cut.at, old.keys.end}, old.epoch + 1});
-    }
-
+    check_halves(old, cut, halves);
     reach.count("apply a split", Situation{old, epoch, cut.at});
     const Effect effect = patina::cluster::apply(region, Command{epoch, cut});
     REQUIRE(effect.is_refused == (epoch != old.epoch || !halves));
@@ -143,8 +147,8 @@ struct RegionModel {
                show_region(region) + " is asked for " + show_region({region.group, keys, epoch}));
     reach.count(request_for(keys), Situation{region, epoch, keys.begin});
     const auto trouble = refusal(region, epoch, keys);
-    // The contract does not say whether an empty range of the right epoch is served.
-    if (keys.end != keys.begin || epoch != region.epoch)
+    // The contract lets a region serve or refuse an empty range that begins outside of it.
+    if (keys.end != keys.begin || epoch != region.epoch || region.keys.has(keys.begin))
       REQUIRE(trouble.has_value() == (epoch != region.epoch || !region.keys.has(keys)));
     if (!trouble) return;
     check(trouble->kind == Trouble::Kind::epoch_changed, "a refusal is epoch_changed");

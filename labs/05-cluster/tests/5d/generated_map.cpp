@@ -172,7 +172,10 @@ struct MapModel {
   void compare() const {
     for (const char* const query : {"routes", "find", "find_before"})
       map_reach.count(query, AtKey{routes, forgotten, key});
-    check(map.routes() == routes, "routes() has the newest regions and their leaders, in order");
+    const std::vector<Route> found = map.routes();
+    const bool has_regions = std::ranges::equal(found, routes, {}, &Route::region, &Route::region);
+    check(found == routes, has_regions ? "map.leader" : "map.newest",
+          "routes() has the newest regions and their leaders, in order");
     const Route* at = nullptr;
     const Route* before = nullptr;
     for (const Route& route : routes) {

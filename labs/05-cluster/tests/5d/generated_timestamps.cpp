@@ -57,6 +57,7 @@ struct WindowModel {
     step(numbered("take ", count) + numbered(" at ms ", now_ms));
     reach.count("take", *this);
     const auto taken = window.take(count, now_ms);
+    const RuleScope scope(count <= left() / 2 ? "time.forward" : "time.end");
     REQUIRE(taken.has_value() == (count <= left() / 2));
     was_refused = !taken;
     if (!taken) return;
@@ -104,7 +105,20 @@ struct WindowModel {
     reach.count("next_end", *this);
     const auto next_end = window.next_end(now_ms);
     if (left() != room / 2) REQUIRE(next_end.has_value() == (left() < room / 2));
-    if (next_end) REQUIRE(*next_end >= first() + room);
+    if (!next_end) return;
+    REQUIRE(*next_end >= first() + room);
+    check_successor(*next_end);
+  }
+
+  // The contract: "Timestamps are even", also those of a leader that begins at a proposed end.
+  static void check_successor(Timestamp proposed) {
+    TimestampWindow successor;
+    successor.applied(proposed);
+    successor.lead();
+    successor.applied(proposed + room);
+    const Timestamp taken = successor.take(1, 0).value_or(Timestamp{});
+    check(taken.value() % 2 == 0, "time.forward",
+          "a new leader that begins at the result of next_end() gives even timestamps");
   }
 };
 

@@ -75,6 +75,10 @@ TEST_CASE("5e.23 A Commit, a Rollback and a Resolve go to the regions of all the
   CHECK(pieces_for(mvcc::Rollback{Timestamp{10}, keys}) == pieces);
   step("a Resolve of the same keys");
   CHECK(pieces_for(mvcc::Resolve{Timestamp{10}, Timestamp{12}, keys}) == pieces);
+  step("requests without keys go to no region");
+  CHECK(pieces_for(mvcc::Commit{Timestamp{10}, Timestamp{12}, {}}).empty());
+  CHECK(pieces_for(mvcc::Rollback{Timestamp{10}, {}}).empty());
+  CHECK(pieces_for(mvcc::Resolve{Timestamp{10}, Timestamp{12}, {}}).empty());
 }
 
 TEST_CASE("5e.24 The key at which a region ends goes to the next region", "[5e.24]") {

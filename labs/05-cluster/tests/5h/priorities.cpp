@@ -27,7 +27,7 @@ namespace {
 void check_random_pictures() {
   step("try random pictures");
   const auto drawn = testkit::cluster::find_misjudged_picture(
-      6000, [](const Picture& picture, const Limits& limits) {
+      7000, [](const Picture& picture, const Limits& limits) {
         return instructions_for(picture, limits);
       });
   if (!drawn) return;

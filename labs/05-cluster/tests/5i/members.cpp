@@ -12,7 +12,7 @@
 using namespace patina::cluster;
 using testkit::step;
 using testkit::cluster::check_answers;
-using testkit::cluster::draw_any_zone_case;
+using testkit::cluster::draw_zone_case;
 using testkit::cluster::nodes_of;
 using testkit::cluster::sites_in;
 using testkit::cluster::ZoneCase;
@@ -43,7 +43,7 @@ TEST_CASE("5i.24 Each half of a joint region needs its own majority of living vo
   step("two of three old voters are in a zone that has no new voter");
   CHECK_FALSE(outlives({nodes_of({3, 4, 5}), nodes_of({1, 2, 3}), {}},
                        sites_in({"a", "a", "b", "c", "d"})));
-  check_answers(4000, draw_any_zone_case, &ZoneCase::outlives,
+  check_answers(4000, draw_zone_case, &ZoneCase::outlives,
                 [](const ZoneCase& drawn) { return outlives(drawn.members, drawn.sites); });
 }
 

@@ -17,7 +17,6 @@ using namespace patina::cluster;
 namespace noted = testkit::noted_zones;
 using testkit::step;
 using testkit::cluster::check_answers;
-using testkit::cluster::draw_any_zone_case;
 using testkit::cluster::draw_zone_case;
 using testkit::cluster::nodes_of;
 using testkit::cluster::sites_in;
@@ -80,7 +79,7 @@ TEST_CASE("5i.17 place_for counts silent replicas, and takes the lowest of equal
   step("the replica in the west is silent, which is not dead: only the north has none");
   nine.set(1, Health::silent);
   CHECK(nine.place_for({1, 4}) == 7);
-  check_answers(4000, draw_any_zone_case, &ZoneCase::place, [](const ZoneCase& drawn) {
+  check_answers(4000, draw_zone_case, &ZoneCase::place, [](const ZoneCase& drawn) {
     return testkit::noted_zones::place_for(drawn.members.voters, drawn.sites);
   });
 }
@@ -105,8 +104,8 @@ TEST_CASE("5i.19 goes_first takes a silent voter for a living one, and never a d
   step("node 4, the leader, is dead");
   nine.set(4, Health::dead);
   CHECK(nine.goes_first({1, 2, 4, 7}, 4) == 1);
-  // The contract does not specify goes_first if the leader is the only voter. So this test uses
-  // draw_zone_case, which never generates that case.
+  step("the leader is the only voter: any answer will do");
+  static_cast<void>(nine.goes_first({1}, 1));
   check_answers(4000, draw_zone_case, &ZoneCase::goes_first, [](const ZoneCase& drawn) {
     return drawn.judged_removal(noted::goes_first(drawn.members.voters, drawn.leader, drawn.sites));
   });
@@ -138,7 +137,10 @@ TEST_CASE("5i.21 is_worth_moving compares the numbers of living replicas in both
   CHECK(nine.is_worth_moving({1, 2, 4}, 1, 5));
   step("from the south, which has a dead replica and a living one, to the north, which has none");
   CHECK_FALSE(nine.is_worth_moving({1, 4, 5}, 5, 7));
-  check_answers(4000, draw_any_zone_case, &ZoneCase::is_worth_moving, [](const ZoneCase& drawn) {
+  step("from or to node 4, which is dead: either answer will do");
+  static_cast<void>(nine.is_worth_moving({1, 2, 4}, 4, 7));
+  static_cast<void>(nine.is_worth_moving({1, 2, 7}, 1, 4));
+  check_answers(4000, draw_zone_case, &ZoneCase::is_worth_moving, [](const ZoneCase& drawn) {
     return testkit::noted_zones::is_worth_moving(drawn.members.voters, drawn.from, drawn.to,
                                                  drawn.sites);
   });
@@ -158,7 +160,7 @@ TEST_CASE("5i.22 leader_for takes the first well voter, and keeps any leader in 
   step("node 6 leads, and is silent");
   nine.set(6, Health::silent);
   CHECK(nine.leader_in_south({1, 4, 6}, 6) == 6);
-  check_answers(4000, draw_any_zone_case, &ZoneCase::next_leader, [](const ZoneCase& drawn) {
+  check_answers(4000, draw_zone_case, &ZoneCase::next_leader, [](const ZoneCase& drawn) {
     return leader_for(drawn.members.voters, drawn.leader, drawn.preferred, drawn.sites);
   });
 }

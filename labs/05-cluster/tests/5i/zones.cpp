@@ -16,7 +16,7 @@
 using namespace patina::cluster;
 using testkit::step;
 using testkit::cluster::check_answers;
-using testkit::cluster::draw_any_zone_case;
+using testkit::cluster::draw_zone_case;
 using testkit::cluster::Members;
 using testkit::cluster::nodes_of;
 using testkit::cluster::text_of;
@@ -134,7 +134,7 @@ TEST_CASE("5i.07 A learner takes the place of a voter in one change", "[5i.07]")
   CHECK(text_of(exchange(members, NodeId{4}, NodeId{3})) == "voters 1 4 5, learners 6");
   CHECK(text_of(exchange(members, NodeId{4}, NodeId{1})) == "voters 3 4 5, learners 6");
   CHECK(text_of(exchange(members, NodeId{6}, NodeId{1})) == "voters 3 5 6, learners 4");
-  check_answers(1000, draw_any_zone_case, &ZoneCase::exchanged, [](const ZoneCase& drawn) {
+  check_answers(1000, draw_zone_case, &ZoneCase::exchanged, [](const ZoneCase& drawn) {
     return exchange({drawn.members.voters, {}, drawn.members.learners}, drawn.to, drawn.from);
   });
 }

@@ -35,13 +35,11 @@ struct ZoneCase {
   patina::raft::Configuration exchanged;
 
   std::string story() const;
-  // Any dead follower is a right answer of goes_first(). So this returns the expected answer,
-  // `goes_first`, if `answer` is a dead follower, and `answer` itself otherwise.
+  // Any dead follower is a right answer of goes_first(), and so is any node if the leader is the
+  // only voter. In these cases this returns the expected answer, and otherwise `answer` itself.
   NodeId judged_removal(NodeId answer) const;
 };
 
 ZoneCase draw_zone_case(patina::base::Random& random, std::uint64_t size);
-// Like draw_zone_case(), but the leader may be the only voter.
-ZoneCase draw_any_zone_case(patina::base::Random& random, std::uint64_t size);
 
 }  // namespace testkit::cluster

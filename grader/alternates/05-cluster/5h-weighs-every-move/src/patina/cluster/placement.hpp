@@ -198,6 +198,7 @@ class Decisions {
   bool move(std::size_t i) {
     const RegionSeen& region = now_.regions[i];
     const auto to = room_for(region);
+    if (region.members.voters.size() == 1) return false;
     if (!to || replicas(first_to_go(region)) < replicas(*to) + 2) return false;
     say(Kind::add_learner, i, *to);
     return true;

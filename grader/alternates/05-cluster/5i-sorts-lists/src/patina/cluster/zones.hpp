@@ -69,7 +69,7 @@ inline NodeId goes_first(const std::vector<NodeId>& voters, NodeId leader, const
                    [&](const Site& a, const Site& b) { return counts[a.zone] > counts[b.zone]; });
   std::stable_partition(here.begin(), here.end(),
                         [](const Site& site) { return site.health == Health::dead; });
-  return here.front().node;
+  return here.empty() ? raft::no_node : here.front().node;
 }
 
 inline raft::Configuration exchange(const raft::Configuration& members, NodeId comes, NodeId goes) {
