@@ -161,6 +161,13 @@ TEST_CASE("4b.26 If the row of a long value is missing, a read stops the program
     static_cast<void>(read(*table.view(), Get{"a", Timestamp{30}, {}}));
   });
   CHECK(death.how != testkit::Death::How::returned);
+  for (const bool is_backward : {false, true}) {
+    step(is_backward ? "scan it backwards" : "scan it");
+    const testkit::Death of_scan = testkit::death_of([&] {
+      static_cast<void>(read(*table.view(), scan_at(30, 9, is_backward)));
+    });
+    CHECK(of_scan.how != testkit::Death::How::returned);
+  }
 }
 
 TEST_CASE("4b.32 A read does not look at keys outside its range", "[4b.32]") {

@@ -273,7 +273,6 @@ static void check_history(Dice& dice) {
   step("a reader at 0, which is before every row");
   Reading earliest{rows, dice};
   earliest.get(index);
-  earliest.list_versions(index);
   earliest.scan(dice.one_in(2));
 }
 

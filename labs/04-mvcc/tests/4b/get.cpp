@@ -74,7 +74,7 @@ TEST_CASE("4b.06 The work of a read does not grow with the number of versions", 
   for (int i = 1; i < 1000; ++i)
     table.add("a put " + std::to_string(4 * i) + "@" + std::to_string(4 * i + 2) + " v");
   const auto view = table.view();
-  for (const std::uint64_t at : {3, 2000, 5000}) {
+  for (const std::uint64_t at : std::vector<std::uint64_t>{3, 2000, 5000, newest.value()}) {
     step("read at " + std::to_string(at) + ", and count the moves of cursors");
     const testkit::mvcc::CountingView counted(*view);
     CHECK_ABOUT("mvcc.snapshot-read", read(counted, Get{"a", Timestamp{at}, {}}).value.has_value());

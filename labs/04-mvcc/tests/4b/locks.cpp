@@ -111,5 +111,15 @@ TEST_CASE("4b.33 A lock or record that can't be decoded stops the program", "[4b
     step(is_lock ? "get a, whose lock has no bytes" : "get a, whose newest record has no bytes");
     const auto death = testkit::death_of([&] { static_cast<void>(read(*table.view(), get)); });
     CHECK(death.how != testkit::Death::How::returned);
+    for (const bool is_backward : {false, true}) {
+      step(is_backward ? "scan the same rows backwards" : "scan the same rows");
+      const Scan all{"", std::nullopt, get.at, 9, is_backward, {}};
+      const auto of_scan = testkit::death_of([&] { static_cast<void>(read(*table.view(), all)); });
+      CHECK(of_scan.how != testkit::Death::How::returned);
+    }
+    if (is_lock) continue;
+    step("ask for the records of a since 0");
+    const auto of_list = testkit::death_of([&] { versions_since(*table.view(), "a", {}); });
+    CHECK(of_list.how != testkit::Death::How::returned);
   }
 }

@@ -28,6 +28,30 @@ Prewrite request(Timestamp start, const std::string& value, bool is_whole) {
   return request;
 }
 
+// Requests that fail, or that are repeated, must not read the older versions either.
+void check_work_in_any_state() {
+  std::string past;
+  for (int i = 1; i <= 100; ++i)
+    past += "a put " + std::to_string(4 * i) + "@" + std::to_string(4 * i + 2) + " v;";
+  for (const std::string rows : {"a lock put 1000 x", "a put 1000@1010 x", "a rollback 1000",
+                                 "a put 990@1006 y", "a lock put 990 y", "a rollback 1002"}) {
+    step("in a new table, a has 100 old versions, and then this row: " + rows);
+    const Table table(past + rows);
+    const auto view = table.view();
+    for (const bool is_whole : {false, true}) {
+      step(is_whole ? "prewrite a in one phase at 1000" : "prewrite a at 1000");
+      const CountingView counted(*view);
+      const Prewrite one_key{Timestamp{1000}, "a", {{LockKind::put, "a", "x"}}, 1000, is_whole};
+      static_cast<void>(prewrite(counted, one_key, {}));
+      CHECK(counted.moves() <= 40);
+    }
+    step("instead, commit a at 1010");
+    const CountingView counted(*view);
+    static_cast<void>(commit(counted, {Timestamp{1000}, Timestamp{1010}, {"a"}}));
+    CHECK(counted.moves() <= 40);
+  }
+}
+
 std::size_t bytes_of(const patina::storage::Batch& batch) { return encode(batch).size(); }
 
 }  // namespace
@@ -56,6 +80,7 @@ TEST_CASE("4c.21 The work of both phases does not grow with the older versions o
     CHECK_ABOUT("mvcc.commit", answer.outcome == Commit::Outcome::committed);
     CHECK(counted.moves() <= 40);
   }
+  check_work_in_any_state();
 }
 
 TEST_CASE("4c.22 Both phases write two rows for a key at most, and a long value once", "[4c.22]") {

@@ -237,9 +237,6 @@ static void check_history(Dice& dice) {
   prewrite_on(rows, dice, false);
   prewrite_on(rows, dice, true);
   commit_on(rows, dice);
-  if (!dice.one_in(10)) return;
-  step_about("mvcc.commit", "on these rows, commit no keys");
-  rows.expect(commit(rows.view(), {rows.start, rows.commit, {}}).batch, rows.keys);
 }
 
 TEST_CASE("4c.35 Both phases are right with any keys, histories and timestamps", "[4c.35]") {

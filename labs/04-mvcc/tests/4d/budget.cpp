@@ -26,6 +26,33 @@ namespace {
 const Timestamp soon = make_timestamp(10);
 const Timestamp late = make_timestamp(5000);
 
+// Sends each kind of request about transaction 1000, whose key has 100 old versions below `rows`.
+void check_work_above(const std::string& rows) {
+  std::string past;
+  for (int i = 1; i <= 100; ++i)
+    past += "a put " + std::to_string(4 * i) + "@" + std::to_string(4 * i + 2) + " v;";
+  step("in a new table, a has 100 old versions, and then this row: " + rows);
+  const Table table(past + rows);
+  const auto view = table.view();
+  const Timestamp start{1000};
+  const auto check_moves = [&](const char* what, const auto& rule, const auto& request) {
+    step(std::string("on these rows, ") + what);
+    const CountingView counted(*view);
+    static_cast<void>(rule(counted, request));
+    CHECK(counted.moves() <= 40);
+  };
+  const auto ask = [](const auto& in, const auto& request) { return check_status(in, request); };
+  const auto beat = [](const auto& in, const auto& request) { return heartbeat(in, request); };
+  const auto undo = [](const auto& in, const auto& request) { return rollback(in, request); };
+  const auto follow = [](const auto& in, const auto& request) { return resolve(in, request); };
+  check_moves("a reader asks for the status", ask, CheckStatus{"a", start, soon, soon, false});
+  check_moves("ask late, with is_overdue", ask, CheckStatus{"a", start, {}, late, true});
+  check_moves("send a heartbeat", beat, Heartbeat{"a", start, 9000});
+  check_moves("roll back", undo, Rollback{start, {"a"}});
+  check_moves("resolve as committed", follow, Resolve{start, Timestamp{1010}, {"a"}});
+  check_moves("resolve as rolled back", follow, Resolve{start, std::nullopt, {"a"}});
+}
+
 }  // namespace
 
 TEST_CASE(
@@ -118,4 +145,7 @@ TEST_CASE("4d.19 The work for a dead client does not grow with the older version
   CHECK(moves("roll it back again", [&](const CountingView& view) {
           return rollback(view, {start, {"a"}});
         }) <= 10);
+  for (const char* const rows : {"a lock put 1000 x*300", "a put 1000@1010 x", "a rollback 1000",
+                                 "a put 990@1006 y", "a lock put 990 y"})
+    check_work_above(rows);
 }

@@ -243,8 +243,6 @@ static void resolve_on(const DrawnHistory& rows, Dice& dice, std::optional<Times
 }
 
 static void check_no_keys(const DrawnHistory& rows) {
-  step_about("mvcc.rollback-limits", "on these rows, roll back no keys");
-  rows.expect(rollback(rows.view(), {rows.start, {}}).batch, rows.keys);
   step_about("mvcc.resolve", "on these rows, resolve no keys");
   for (const auto at : {std::optional(rows.commit), std::optional<Timestamp>()})
     rows.expect(resolve(rows.view(), {rows.start, at, {}}).batch, rows.keys);

@@ -205,8 +205,10 @@ TEST_CASE(
       "lost until 3 s, and so is the first heartbeat after 2 s");
   lock_alone(world, "a", 1000);
   bool is_lost = false;
+  int beats_in_five_ttls = 0;
   world.wire.on_request = [&](const Request& request, int) {
     const bool is_beat = std::holds_alternative<Heartbeat>(request);
+    if (is_beat && world.now() >= 1500ms) ++beats_in_five_ttls;
     if (is_beat && world.now() > 2s && !std::exchange(is_lost, true)) return Wire::lose_request;
     return std::holds_alternative<Commit>(request) && world.now() < 3s ? Wire::lose_request
                                                                        : Wire::arrives;
@@ -221,6 +223,8 @@ TEST_CASE(
     if (is_expired) break;
   }
   CHECK(world.run(std::move(committing)).kind == TransactionOutcome::committed);
+  step("three heartbeats are due in each ttl, so about 15 from 1500 ms to 3 s");
+  CHECK(beats_in_five_ttls >= 13);
 }
 
 TEST_CASE(

@@ -10,6 +10,7 @@
 
 #include <chrono>
 #include <string>
+#include <utility>
 
 using namespace testkit;
 using namespace patina::mvcc;
@@ -38,6 +39,18 @@ struct RetryWorld : TracedWorld {
     REQUIRE(store.execute_now(request).has_value());
   }
 };
+
+void check_late_commit_timestamp() {
+  step("in a new store, commit a; for the first second nobody gives timestamps");
+  RetryWorld world;
+  subject::Transaction writer = world.begin();
+  writer.put("a", "1");
+  world.wire.is_cut = true;
+  auto committing = world.executor.spawn(writer.commit());
+  world.run(patina::sleep_for(1s));
+  world.wire.is_cut = false;
+  CHECK(world.run(std::move(committing)).kind == TransactionOutcome::committed);
+}
 
 }  // namespace
 
@@ -89,6 +102,13 @@ TEST_CASE("4e.65 Each request has the whole patience, however old its transactio
   CHECK(world.run(reader.scan(Range())).has_value());
   step("then get a key in the same way");
   CHECK(world.run(reader.get("a")).has_value());
+  step_about("client.unreachable", "scan again; all requests after the first one are lost");
+  world.wire.on_request = [is_first = true](const Request&, int) mutable {
+    return std::exchange(is_first, false) ? Wire::arrives : Wire::lose_request;
+  };
+  const auto rows = world.run(reader.scan(Range()));
+  check(!rows.has_value() || rows->size() == 1000, "a scan gives all rows, or Unreachable");
+  check_late_commit_timestamp();
 }
 
 TEST_CASE("4e.66 The time that lost requests take counts towards the patience", "[4e.66]") {

@@ -58,6 +58,27 @@ struct RecoveryWorld : TracedWorld {
 
 }  // namespace
 
+// A transaction has keys_max keys, and `last` is the index of the one that it locks last.
+static void check_widest_transaction(std::size_t last) {
+  RecoveryWorld world;
+  world.secondaries.clear();
+  while (world.secondaries.size() + 1 < subject::AsyncCommits::keys_max)
+    world.secondaries.push_back(numbered("k", 10 + world.secondaries.size()));
+  const std::string& missing = world.secondaries.at(last);
+  step("a new transaction has the keys a and k10 to k72, and locks all but " + missing);
+  Prewrite most{world.start,       "a",   {{LockKind::put, "a", "1"}}, 1000, false,
+                world.secondaries, newest};
+  for (const std::string& key : world.secondaries)
+    if (key != missing) most.mutations.push_back({LockKind::put, key, "1"});
+  REQUIRE(world.store.execute_now(most).has_value());
+  world.wire.is_traced = false;
+  REQUIRE(world.status().state == State::live);
+  const Timestamp latest = world.lock(missing);
+  const CheckStatus::Answer answer = world.status();
+  REQUIRE(answer.state == State::committed);
+  CHECK(answer.commit == latest);
+}
+
 TEST_CASE(
     "4h.25 Others commit a transaction at the latest min_commit of all its locks, that of the "
     "primary key too",
@@ -74,6 +95,7 @@ TEST_CASE(
     step("look at the primary key: it is committed at the same timestamp");
     CHECK(world.stored().commit == latest);
   }
+  for (const std::size_t last : {0, 16, 32, 62}) check_widest_transaction(last);
 }
 
 TEST_CASE(
