@@ -241,7 +241,8 @@ static patina::Task<std::string> forward_question(Calls& calls, std::string ques
     ~Farewell() { calls.tell(NodeId{4}, "ended"); }
   };
   const Farewell farewell{calls};
-  const auto answer = co_await calls.call(NodeId{3}, std::move(question), Time(1h));
+  auto call = calls.call(NodeId{3}, std::move(question), Time(1h));
+  const auto answer = co_await std::move(call);
   co_return answer ? *answer : "no answer";
 }
 
