@@ -22,6 +22,7 @@
 //     `secondaries`. Locks that stood already count as they are;
 //   - if min_commit would be later than `max_commit`, new locks are ordinary ones. The answer to a
 //     request with an ordinary lock has no min_commit: the transaction takes two phases.
+// REQUIRES: a repeated request has no earlier `max_commit` than the first one.
 // Contract of check_async. REQUIRES: the lock on the primary key is of this transaction, and has
 // `secondaries`. The answer is live, with them, ttl_ms and min_commit. Nothing is written, even if
 // the lock is expired: the other keys may say that the transaction is committed.

@@ -13,7 +13,8 @@
 //
 // Contract:
 //   - a batch that comes while nothing is under way is written at once: it waits for no other;
-//   - at most one write is under way, and each batch is in exactly one;
+//   - at most one write is under way, and each batch is in exactly one. But an empty batch needs
+//     no write, and after a failed write later batches may get an error without being written;
 //   - each task learns the outcome of the write that its batch was in, and not before its end;
 //   - a batch is written once its task was polled, whatever becomes of the task: no task does work
 //     on which others depend;

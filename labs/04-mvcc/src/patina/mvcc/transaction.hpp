@@ -35,7 +35,8 @@
 //     one gives way, with a conflict. So no two wait for each other. (Locks of the dead are
 //     settled.)
 //   - every request may be sent more than once. One that gets no answer is sent again for
-//     `options.patience`, a read too; after that, get() and scan() give Unreachable;
+//     `options.patience`, a read too; after that, get() and scan() give Unreachable. A timestamp is
+//     asked for again in the same way;
 //   - the number of requests does not grow with the number of keys. If nothing is lost or in the
 //     way, get() takes one request, scan() one for page_rows_max rows, and commit() one timestamp
 //     and four requests at most. A read is repeated once for all locks of a dead transaction.

@@ -23,7 +23,8 @@
 //     report comes, or the other way round;
 //   - a report of the same region and epoch may name another leader: the last one counts. If a
 //     report names no leader, the map keeps the leader that it has for this region, and never takes
-//     that of another group.
+//     that of another group. If the group's range or epoch has changed, its leader may stay or go.
+// REQUIRES: all reports of a group have the same `begin`, because the left half keeps the group.
 // Memory: nothing stays of old news, or of a region that was replaced or forgotten.
 // Thread rule: one thread.
 // See also: PD's region tree, where a stale report once brought back merged regions (tikv #3868).

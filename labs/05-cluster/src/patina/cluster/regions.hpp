@@ -17,7 +17,8 @@
 //   - a request must have exactly the region's epoch. A newer one is refused too: then this replica
 //     is behind, and the request is for a range that it does not have yet;
 //   - keys outside of the range are refused, whatever the epoch. A refusal is epoch_changed, with
-//     the current region, which the client uses as its new route;
+//     the current region, which the client uses as its new route. An empty range is served if the
+//     region has its `begin`; otherwise it may be served or refused;
 //   - a split cuts at a key inside of the range, and never at its beginning: so that no half is
 //     empty. The left half keeps the group. Both halves have the epoch that follows;
 //   - a split at a key where `divide` finds no halves is refused like a command of another epoch;

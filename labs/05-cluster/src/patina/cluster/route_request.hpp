@@ -20,7 +20,7 @@
 //     Prewrite is not whole any more, so it can't be committed in one phase;
 //   - the answer of a single piece is the joined answer, unchanged;
 //   - the joined answer of a Prewrite has all blockers, and a conflict if one piece has one. It is
-//     "committed" only if there was a single piece;
+//     "committed" only if there was a single piece. Its min_commit (4h) is the caller's job;
 //   - the joined answer of a Commit is "committed" if all pieces are. If one piece was rolled back,
 //     the answer is that; otherwise, if one was too early, "too early" with the highest min_commit;
 //   - if a Rollback came too late for one piece, it came too late for all.

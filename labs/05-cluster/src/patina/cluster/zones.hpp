@@ -43,6 +43,7 @@
 // In all rules, the lowest number counts of nodes that are equal.
 //
 // REQUIRES: all nodes have a site. `leader` and `from` are among the voters, and `to` is not.
+// `voters` is ascending. exchange() gets members that are not joint, a learner and a voter of them.
 // Thread rule: pure functions.
 // See also: PD's location labels; CockroachDB's diversity score and lease preferences.
 #pragma once

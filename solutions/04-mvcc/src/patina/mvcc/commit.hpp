@@ -14,6 +14,7 @@
 //   no such lock, a rollback or nothing    rolled_back
 // The first key that is not committed decides the answer. Write nothing unless every key can be
 // committed. A lock or record of another transaction is never touched, and proves nothing.
+// A key may be named twice.
 // Invariant: the commit timestamp of a record is above its start timestamp; min_commit sees to it.
 // Work: a few rows for each key, and at most one record that is older than `start`. If nothing
 // changes, the batch is empty. A long value stays in its row, and is not written again.

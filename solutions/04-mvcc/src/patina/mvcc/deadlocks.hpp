@@ -15,9 +15,11 @@
 //     the last holder is the first waiter. It tells no wait that does not belong to the circle;
 //   - a wait that would close a cycle is not noted: its transaction is told, and does not wait;
 //   - a transaction may wait for several keys: a request may stay in line when its answer was lost.
-//     It may also ask twice for one key; one stop() ends both waits;
+//     It may also ask twice for one key, even naming two holders. Both waits count, and one stop()
+//     ends both waits. If the second is refused, the first may stay or go;
 //   - a transaction that would wait for itself closes a cycle of one wait;
-//   - pass_on() may leave a cycle among the noted waits. wait() ends all the same.
+//   - pass_on() may leave a cycle among the noted waits. wait() ends all the same. The new
+//     holder's own wait for the key may stay or go: it is stopped before the key passes on again.
 // Advice: visit each transaction once. A search that follows every path may take exponential time.
 // Thread rule: one thread.
 // See also: TiKV's server/lock_manager/deadlock.rs.

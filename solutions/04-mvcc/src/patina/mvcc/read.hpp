@@ -18,7 +18,8 @@
 //     transactions in `passes`: it knows that they commit after `at`, or never;
 //   - a Get at `newest` asks for everything that is committed. It also ignores a lock on the
 //     transaction's primary key: while this lock exists, the transaction is not committed. A lock
-//     on another key blocks the Get, because its transaction may be committed already;
+//     on another key blocks the Get, because its transaction may be committed already. At `newest`,
+//     is_in_the_way and a Scan may pass a held lock (records.hpp), or report it;
 //   - a rollback record says nothing about the value: the record before it decides. After an erase
 //     the key has no value;
 //   - seek_version needs one seek, however many versions are newer than `at`. versions_since reads

@@ -24,7 +24,8 @@
 //     key first, and the answer is rolled_back;
 //   - to read a range is to read all of its keys, also those that are not there: whoever adds one
 //     changes what was read. Of a page only what it shows counts: if there are more rows after it,
-//     it ends with its last row;
+//     it ends with its last row. A page without `has_more` shows its whole range, even if it is
+//     full;
 //   - a Prewrite of a transaction that has read something is not whole: in one phase nobody could
 //     ask before the commit;
 //   - a lock in the way of the question is settled as for a reader at the commit timestamp (4e), so

@@ -27,7 +27,8 @@
 //     call that has timed out may send this frame too, but need not: the other node stops at the
 //     deadline by itself.
 //   - A late or a repeated answer is ignored. This holds after a restart too: ids begin at the time
-//     of the driver's clock, so that no id of an earlier life is used again.
+//     of the driver's clock, so that no id of an earlier life is used again. No node answers a call
+//     that went to another node, so such an answer may end the call or be ignored.
 // Contract of the node that is asked:
 //   - Each question gets a Task of its own, and they run side by side. Without a handler, or after
 //     close(), the question is refused. close() affects nothing else: messages still arrive, and
@@ -36,6 +37,8 @@
 //   - The deadline travels along as the time that is left, so the handler knows how long somebody
 //     waits. At the deadline, or when the asker cancels, the Task is destroyed wherever it waits,
 //     and nothing is sent back. A question that has ended is forgotten: close() doesn't refuse it.
+//     An answer or a refusal that is ready exactly at the deadline may be sent or not.
+//   - A handler may use call() and tell(). Its destructors may drop a call, and may use tell().
 //   - The same question may be served twice, because the network repeats frames. If it arrives
 //     again while its handler still works, you may ignore it or serve it again. Work that must not
 //     happen twice needs a mark of its own: a transaction, for example, has its timestamp.

@@ -24,7 +24,7 @@
 //     earlier term may be ignored, or may erase the present lease, which only costs another round;
 //   - after give_up(term) there is no lease in this term any more: the other node may be elected at
 //     any moment, whatever nodes have promised. A round that is under way changes nothing of this.
-//     Later terms have leases again.
+//     Later terms have leases again. REQUIRES: `term` is the node's present term.
 //
 // What a lease assumes of clocks: none is faster than another one by more than a seventh, and none
 // stands still while the others go on. A process that was stopped for a while is no danger, because

@@ -18,7 +18,8 @@
 //
 // Contract of members_after: nothing, if the region has another epoch or other members than the
 // instruction names. Otherwise the lists change as it says, and stay ascending. `lead` and `split`
-// change no member.
+// change no member. REQUIRES: the instruction fits the members that it names: only a new node is
+// added, only a learner is promoted, and only a member is removed.
 //
 // Contract of halving_key: the smaller half gets as many requests as possible. Those for the key
 // itself count for the right half. Of equal cuts the lowest counts. If the smaller half would get
@@ -32,9 +33,9 @@
 //   2. If fewer than limits.replicas voters are not dead, a learner is added.
 //   3. If there are more than limits.replicas voters, one is removed, but never the leader: a dead
 //      one (any, if there are several), otherwise the one whose node has most replicas. If that one
-//      is silent, you may remove it, or pass over silent voters. If fewer than limits.replicas well
-//      voters would stay without the chosen one, nobody is removed. While a region has too many
-//      voters, no later rule applies to it.
+//      is silent, you may remove it, wait for it, or pass over silent voters. If fewer than
+//      limits.replicas well voters would stay without the chosen one, nobody is removed. While a
+//      region has too many voters, no later rule applies to it.
 //   4. A region with a `middle` is split there. If it has more than limits.requests_max requests,
 //      it is split at their halving_key.
 //   5. If the leader's node leads at least two regions more than the node of a voter that is well,

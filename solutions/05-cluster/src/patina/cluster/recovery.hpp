@@ -19,8 +19,11 @@
 //   - a raft::Restored is the whole state of the group, and replaces all earlier records;
 //   - a group's first entries may be missing, because their segments were removed. This is right if
 //     a later snapshot in the log replaces them; otherwise the log is damaged. In the end a group's
-//     entries follow its snapshot, or begin at index 1, and there is no gap between them;
+//     entries follow its snapshot, or begin at index 1, and there is no gap between them. An
+//     entry that leaves a gap may remove all earlier entries at once;
 //   - groups do not affect each other.
+// REQUIRES: after a snapshot, its group has no entry up to its index, and no earlier snapshot,
+// except in a raft::Restored.
 // Cost: amortised O(log n) for an entry or a hard state; a snapshot and finish() may look at each
 // entry once. Replaced records do not pile up.
 // Thread rule: one thread.

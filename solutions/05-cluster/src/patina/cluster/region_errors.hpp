@@ -23,7 +23,9 @@
 // the leader of the route, which map.report alone does not. An epoch_changed may name any number of
 // regions, and is news if one of them is; their routes name the node that was asked. Routes of
 // other regions stay as they are. If a not_leader comes so late that the map has a newer route (one
-// of a higher epoch) already, the client may ask by that route at once, or pause.
+// of a higher epoch) already, the client may ask by that route at once, or pause. A region is news
+// if its epoch is above both that of `asked` and the map's. If it is above only one of the two, and
+// not below the map's, it may count as news or not.
 //
 // So an old route costs one more question at most, and none to the map group.
 // Invariants: after a trouble without news there is a pause, so that no client asks in a tight

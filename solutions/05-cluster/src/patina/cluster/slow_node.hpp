@@ -28,7 +28,9 @@
 //     and at least ten times that of each other node. Nodes without such events do not count, and a
 //     node that is the only one with them is not slow. Nor is a node that only has much to do;
 //   - if tasks wait, a function is guilty, even if the node's disk is slow too. If only the disk is
-//     slow, none is: its name is empty;
+//     slow, none is: its name is empty. If tasks wait at one slow node and another has a slow disk,
+//     either may be named. If a disk is slow at a node whose tasks wait 10 ms or more, but not ten
+//     times as long as elsewhere, any name will do;
 //   - a function is judged by its own work, without that of functions that it calls: it stands last
 //     in a stack. Nodes may have been watched for different times, so compare shares of samples.
 //     Guilty is the function whose share is furthest above its mean share at the other nodes.

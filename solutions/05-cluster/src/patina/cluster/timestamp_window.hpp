@@ -23,9 +23,11 @@
 //     no timestamps;
 //   - they follow the time of day if it is ahead. If the clock stands still or goes back, they go
 //     on from the last timestamp;
-//   - a new end leaves room for room_ms, and next_end returns one when less than half is left (at
-//     exactly half, it may). Room counts from the timestamp that take() would give next;
+//   - a new end leaves room for room_ms or more, and next_end returns one when less than half is
+//     left (at exactly half, it may). Room counts from the timestamp that take() would give next;
 //   - the end never moves back, even if an old leader's entry is applied late.
+// With a `count` of 0, take() may give a timestamp or nothing.
+// REQUIRES: take() and next_end() are called only after lead().
 // Thread rule: one thread.
 // See also: Percolator's timestamp oracle; PD's tso.go, which could go back in 2022 (pd #4884).
 #pragma once
