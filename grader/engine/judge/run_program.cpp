@@ -17,13 +17,13 @@
 namespace grader {
 namespace {
 
-constexpr int slow_tests_max = 3;
+constexpr int shortening = 5;  // the divisor of a shortened time limit
 constexpr int attempts_max = 3;
 
 class ProgramRun {
  public:
-  ProgramRun(const Course& course, const Request& request, Program& program)
-      : course_(course), request_(request), program_(program) {}
+  ProgramRun(const Course& course, const Request& request, Program& program, Hangs& hangs)
+      : course_(course), request_(request), program_(program), hangs_(hangs) {}
 
   void run(const std::function<void(const TestResult&)>& on_test) {
     for (std::size_t i = 0; i < program_.tests.size(); ++i) {
@@ -33,6 +33,7 @@ class ProgramRun {
       } else {
         run_seeds(*program_.tests[i], result);
       }
+      hangs_.note(*program_.tests[i], result.verdict);
       on_test(result);
     }
   }
@@ -41,6 +42,7 @@ class ProgramRun {
   enum class Purpose { verdict, autopsy, trace };
 
   void run_seeds(const Test& test, TestResult& result) {
+    is_shortened_ = hangs_.may_shorten(course_.task_of(test), test);
     // A simulated test takes all seeds in one process.
     const int runs = test.flavour == Flavour::sim ? 1 : std::max(1, request_.seeds);
     for (int i = 0; i < runs; ++i) {
@@ -77,7 +79,6 @@ class ProgramRun {
     if (test.flavour == Flavour::sim && died_untold(result)) tell_death(test, seed, result);
     if (test.flavour == Flavour::sim && failed_after_runs(result))
       tell_last_run(test, seed, result);
-    if (result.verdict == Verdict::timeout || result.verdict == Verdict::deadlock) ++slow_tests_;
     if (result.verdict == Verdict::pass && test.flavour == Flavour::compile)
       judge_faulty_twin(course_, request_.sanitize, program_, test, result);
     const bool is_free = test.flavour == Flavour::threads || test.flavour == Flavour::process;
@@ -153,7 +154,7 @@ class ProgramRun {
   int timeout_s(const Test& test) const {
     int whole = request_.timeout_s > 0 ? request_.timeout_s : test.timeout_s;
     if (test.flavour == Flavour::sim) whole = std::max(whole, campaign_s(whole));
-    return slow_tests_ < slow_tests_max ? whole : std::max(1, whole / 5);
+    return is_shortened_ ? std::max(1, whole / shortening) : whole;
   }
 
   // A campaign of more seeds than the test's own gets more time, up to a day.
@@ -177,16 +178,17 @@ class ProgramRun {
   const Course& course_;
   const Request& request_;
   Program& program_;
+  Hangs& hangs_;
   int deaths_before_main_ = 0;
-  int slow_tests_ = 0;
+  bool is_shortened_ = false;  // the time limit of the current test
   TestResult early_death_;
 };
 
 }  // namespace
 
-void run_program(const Course& course, const Request& request, Program& program,
+void run_program(const Course& course, const Request& request, Program& program, Hangs& hangs,
                  const std::function<void(const TestResult&)>& on_test) {
-  ProgramRun(course, request, program).run(on_test);
+  ProgramRun(course, request, program, hangs).run(on_test);
 }
 
 }  // namespace grader

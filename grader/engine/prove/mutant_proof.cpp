@@ -102,8 +102,8 @@ void fill_row(const std::vector<TestResult>& results, Sanitize sanitize, MutantP
 }
 
 // Appends the other tests to the killers (the tests named in the mutant's note). The killers run
-// first so that they get their full time limit: once several tests of a program have timed out, the
-// grader gives its remaining tests less time.
+// first so that they get their full time limit: once several tests have timed out, the grader gives
+// less time to the remaining tests of a rule that has failed.
 std::vector<const Test*> with_others(std::vector<const Test*> killers,
                                      const std::vector<const Test*>& all) {
   for (const Test* test : all)

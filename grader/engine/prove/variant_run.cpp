@@ -45,6 +45,7 @@ std::vector<TestResult> run_built(const Course& course, Sanitize sanitize, const
   request.seeds = seeds;
   request.wants_shrinking = false;
   std::vector<TestResult> results;
+  Hangs hangs;
   for (Program& program : programs) {
     std::deque<TestResult> own(program.tests.size());
     for (std::size_t i = 0; i < own.size(); ++i) {
@@ -53,7 +54,7 @@ std::vector<TestResult> run_built(const Course& course, Sanitize sanitize, const
       program.results.push_back(&own[i]);
     }
     if (program.built.is_ok) {
-      run_program(course, request, program, [](const TestResult&) {});
+      run_program(course, request, program, hangs, [](const TestResult&) {});
     } else {
       for (TestResult& result : own) {
         result.verdict = Verdict::build;
