@@ -66,8 +66,7 @@ void explain_failure(const Context& context, const Course& course, Request reque
   const TestResult* const shown = most_direct_failure(run);
   if (shown == nullptr || shown->verdict == Verdict::build) return;
   if (shown->failure && shown->failure->is_assertion) return;
-  const bool is_wrong = !is_asked && shown->verdict == Verdict::wrong &&
-                        course.test(shown->id)->flavour != Flavour::compile;
+  const bool is_wrong = !is_asked && is_unexplained_wrong(*course.test(shown->id), *shown);
   const TestResult* const crash = run.sanitize == "asan" ? nullptr : unexplained_crash(course, run);
   if (is_wrong) {
     fmt::print(stderr, "{}\n{}\n", say("recheck.begins"), say("recheck.skip"));

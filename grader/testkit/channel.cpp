@@ -60,6 +60,15 @@ bool read_all(int fd, std::string& text) {
   }
 }
 
+// Reads up to the next blank, without using the heap.
+std::array<char, 64> read_word(int fd) {
+  std::array<char, 64> word{};
+  char next = 0;
+  for (std::size_t i = 0; i + 1 < word.size() && ::read(fd, &next, 1) == 1 && next != ' '; ++i)
+    word[i] = next;
+  return word;
+}
+
 }  // namespace
 
 Record::Record(std::string_view type) : text_("{\"t\":\"") {
@@ -125,14 +134,15 @@ bool connect(std::string_view argument, Assignment& assignment) {
   int to_supervisor = -1;
   if (std::sscanf(std::string(argument).c_str(), "--channel=%d,%d", &read_end, &to_supervisor) != 2)
     return false;
+  // The nonce and the exit code are random, and freed memory must be the same in every run.
+  if (std::string_view(read_word(read_end).data()) != "PATINA1") return false;
+  assignment.nonce = read_word(read_end).data();
+  assignment.exit_code = std::atoi(read_word(read_end).data());
   std::string text;
   if (!read_all(read_end, text)) return false;
   ::close(read_end);
   std::istringstream words(text);
-  std::string version;
-  words >> version >> assignment.nonce >> assignment.exit_code >> assignment.test >>
-      assignment.seed;
-  if (!words || version != "PATINA1") return false;
+  if (!(words >> assignment.test >> assignment.seed)) return false;
   for (std::string word; words >> word;) {
     if (word == "seeds") words >> assignment.seeds;
     if (word == "trace") assignment.wants_trace = true;

@@ -10,6 +10,7 @@
 #pragma once
 
 #include "early_end.hpp"
+#include "same_memory.hpp"
 
 #include <patina/base/hooks.hpp>
 #include <patina/base/not_implemented.hpp>
@@ -21,6 +22,7 @@
 #include <cxxabi.h>
 #include <dlfcn.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 #include <cstdlib>
@@ -146,27 +148,41 @@ void correct_summary(const Catch::Counts& tests) {
   std::exit(EXIT_FAILURE);
 }
 
-int run_assigned(const char* program, const char* channel) {
+// Leaves no copy of the nonce on the heap, where the test could come across it.
+void say_hello(std::string& nonce) {
+  std::array<char, 128> line{};
+  std::snprintf(line.data(), line.size(), "{\"t\":\"hello\",\"nonce\":\"%s\"}\n", nonce.c_str());
+  testkit::send_line(line.data());
+  std::fill(nonce.begin(), nonce.end(), '0');
+}
+
+// Catch2 copies the program's name to the heap, so it does not get the real path.
+void run_assigned_test() {
+  const std::string tag = "[" + assigned_test + "]";
+  std::array<const char*, 6> arguments = {"test", tag.c_str(), "--reporter", "silent",
+                                          "--rng-seed", "1"};
+  run_catch(6, arguments.data());
+}
+
+int run_assigned(const char* channel) {
   testkit::Assignment assignment;
   if (!testkit::connect(channel, assignment)) return 2;
   assigned_test = assignment.test;
   std::setvbuf(stdout, nullptr, _IONBF, 0);  // a crash or a timeout flushes no buffer
   testkit::answer_signals();  // whoever has greeted can be asked
-  testkit::send(testkit::Record("hello").add("nonce", assignment.nonce));
+  say_hello(assignment.nonce);
   testkit::detail::allow_early_end();
   patina::base::hooks.not_implemented = tell_not_implemented;
   patina::base::hooks.assertion = tell_assertion;
   for (auto* todo = patina::base::Todo::first; todo != nullptr; todo = todo->next)
     tell_todo_line(*todo);
-  const std::string tag = "[" + assignment.test + "]";
-  std::array<const char*, 4> arguments = {program, tag.c_str(), "--reporter", "silent"};
-  run_catch(4, arguments.data());
+  with_same_memory(run_assigned_test);
   return assignment.exit_code;
 }
 
 int run(int count, char** arguments) {
   if (count == 2 && std::strncmp(arguments[1], "--channel=", 10) == 0)
-    return run_assigned(arguments[0], arguments[1]);
+    return run_assigned(arguments[1]);
   return run_catch(count, arguments);
 }
 

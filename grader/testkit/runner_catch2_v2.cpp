@@ -10,7 +10,12 @@ extern "C" int catch2_main(int count, char** arguments);
 #endif
 #include "runner.hpp"
 
+#include <chrono>
+#include <ctime>
+
 namespace {
+
+bool is_timer_starting = false;
 
 int run_catch(int count, const char* const* arguments) {
 #ifdef PATINA_CATCH2_IS_COMPILED
@@ -27,6 +32,7 @@ class Listener : public Catch::TestEventListenerBase {
   void testCaseStarting(const Catch::TestCaseInfo& info) override {
     TestEventListenerBase::testCaseStarting(info);
     tell_begin(info);
+    is_timer_starting = testkit::is_connected();
   }
   bool assertionEnded(const Catch::AssertionStats& stats) override {
     tell_if_failed(stats.assertionResult);
@@ -52,5 +58,16 @@ class Silent : public Catch::StreamingReporterBase<Silent> {
 CATCH_REGISTER_REPORTER("silent", Silent)
 
 }  // namespace
+
+// Catch2 reads this clock just before a test, and keeps the time in a register. From there it gets
+// all over the stack, which has to be the same in every run (same_memory.hpp).
+std::chrono::system_clock::time_point std::chrono::system_clock::now() noexcept {
+  timespec time{};
+  if (is_timer_starting)
+    is_timer_starting = false;
+  else
+    ::clock_gettime(CLOCK_REALTIME, &time);
+  return time_point(seconds(time.tv_sec) + nanoseconds(time.tv_nsec));
+}
 
 int main(int count, char** arguments) { return run(count, arguments); }

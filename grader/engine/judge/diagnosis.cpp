@@ -166,6 +166,12 @@ bool is_unexplained_crash(const TestResult& test) {
   return test.verdict == Verdict::crash && !(test.failure && test.failure->is_assertion);
 }
 
+bool is_unexplained_wrong(const Test& test, const TestResult& result) {
+  if (result.verdict != Verdict::wrong || test.flavour == Flavour::compile) return false;
+  const bool is_searched = test.flavour == Flavour::explore || test.flavour == Flavour::sim;
+  return !is_searched || (result.choices.empty() && result.broken_rule.empty());
+}
+
 bool is_recheck_wanted() {
   const char* const setting = std::getenv("PATINA_RECHECK");
   return setting == nullptr || std::string_view(setting) != "0";

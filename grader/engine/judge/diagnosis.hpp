@@ -13,6 +13,8 @@
 //   find_undefined(..., run, check, ...)
 //       reruns tests of a finished run to look for undefined behaviour. `run` is not changed
 //   is_unexplained_crash(test)   true iff the test has crashed, and no assertion names the cause
+//   is_unexplained_wrong(..)     true iff the test is WRONG, and neither the explorer nor the
+//                                simulator has shown the run that breaks a rule
 //   is_recheck_wanted()          false iff PATINA_RECHECK=0, which turns automatic reruns off
 //
 // Invariant: these functions never make a passing test fail, and never change the points.
@@ -44,6 +46,8 @@ std::optional<RunResult> find_undefined(const Course& course, Request request, c
                                         Recheck check, const Progress& progress);
 
 bool is_unexplained_crash(const TestResult& test);
+
+bool is_unexplained_wrong(const Test& test, const TestResult& result);
 
 bool is_recheck_wanted();
 

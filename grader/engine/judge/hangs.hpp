@@ -5,9 +5,9 @@
 // stays short (decision 0102). All programs and workers of a run share one Hangs.
 //
 // Interface:
-//   note(test, verdict)         records the verdict of a test that has run
+//   note(test, result)          records the result of a test that has run
 //   may_shorten(task, test)     have three tests of the task hung, and is the test's rule lost?
-//   has_proved_deadlock(task)   has the explorer found a deadlock in this task?
+//   has_proved_deadlock(task)   has the explorer found a deadlock or a livelock in this task?
 //
 // Invariant: may_shorten() is true only for a test that can no longer earn points. The points
 // therefore depend neither on the order of the tests nor on the number of workers.
@@ -26,14 +26,16 @@ namespace grader {
 
 class Hangs {
  public:
-  void note(const Test& test, Verdict verdict) {
+  void note(const Test& test, const TestResult& result) {
+    const Verdict verdict = result.verdict;
     if (verdict == Verdict::pass || verdict == Verdict::grader_error) return;
     const std::lock_guard lock(mutex_);
     Failures& failures = by_task_[test.task];
     failures.lost_rules.insert(test.rule);
-    if (verdict == Verdict::deadlock && test.flavour == Flavour::explore)
+    if (verdict != Verdict::deadlock && verdict != Verdict::timeout) return;
+    if (test.flavour == Flavour::explore && !result.choices.empty())
       failures.has_proved_deadlock = true;
-    else if (verdict == Verdict::deadlock || verdict == Verdict::timeout)
+    else
       ++failures.hung;
   }
 

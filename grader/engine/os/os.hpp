@@ -71,10 +71,12 @@ struct Job {
   std::filesystem::path folder;          // its working folder, which is its own
   std::vector<std::string> environment;  // the whole of it
   std::string assignment;                // written to its channel before it starts
-  bool has_fixed_addresses = false;      // see keep_addresses_fixed()
   Limits limits;
   std::vector<std::string> sandbox = {};  // the words that start it in one (bubblewrap.hpp)
   std::filesystem::path watched = {};     // a folder that holds no more than its output may
+  // End it as if asleep_wall_ms had passed, as soon as no thread of it can ever wake.
+  bool ends_at_deadlock = false;
+  std::function<int()> lowered_cpu_ms = {};  // if set, it is asked for the limit at each sample
 };
 
 enum class Cut { none, wall, cpu, memory, output, threads, stopped };
@@ -100,8 +102,9 @@ Ended supervise(const Job& job);
 
 void become_subreaper();
 
-// Without randomisation of the address space, which may scatter memory more widely than a sanitizer
-// can follow. Where the system refuses (in some containers), nothing changes.
+// Without randomisation of the address space, which makes runs differ, and may scatter memory more
+// widely than a sanitizer can follow. supervise() does this for every job. Where the system refuses
+// (in some containers), nothing changes.
 void keep_addresses_fixed();
 
 // This process goes on as another program, with the same terminal. Returns only if that program

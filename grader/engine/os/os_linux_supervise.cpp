@@ -185,14 +185,16 @@ class Supervision {
     last_cpu_ms_ = use.cpu_ms;
     waiting_.note(watched_.ms(), use);
     if (use.memory_bytes > job_.limits.memory_bytes) return stop(Cut::memory);
-    if (use.cpu_ms > job_.limits.cpu_ms) return stop(Cut::cpu);
+    const int cpu_ms_max = job_.lowered_cpu_ms ? job_.lowered_cpu_ms() : job_.limits.cpu_ms;
+    if (use.cpu_ms > cpu_ms_max) return stop(Cut::cpu);
     const int threads_max = job_.limits.threads;
     if (threads_max > 0 && use.threads > threads_max) return stop(Cut::threads);
     if (!job_.watched.empty() && bytes_below(job_.watched) > job_.limits.output_bytes)
       return stop(Cut::output);
-    ended_.all_asleep = watched_.ms() - last_active_ms_ >= asleep_ms;
+    const bool is_stuck = job_.ends_at_deadlock && !use.is_runnable && is_deadlocked(judged_);
+    ended_.all_asleep = is_stuck || watched_.ms() - last_active_ms_ >= asleep_ms;
     const int limit_ms = ended_.all_asleep ? job_.limits.asleep_wall_ms : job_.limits.wall_ms;
-    const bool is_late = watched_.ms() - waiting_.ms() > limit_ms;
+    const bool is_late = is_stuck || watched_.ms() - waiting_.ms() > limit_ms;
     ended_.was_starved = !is_late && watched_.ms() > patience * job_.limits.wall_ms;
     if (is_late || ended_.was_starved) stop(Cut::wall);
   }

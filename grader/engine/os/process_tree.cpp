@@ -6,6 +6,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <linux/futex.h>
 #include <signal.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -86,6 +87,37 @@ Stat read_stat(const std::string& path) {
   return stat;
 }
 
+// The file has the number and the arguments of the system call in which the thread is blocked, or
+// else "running" or "-1" (proc(5)). The arguments of futex are: word, operation, value, timeout.
+bool waits_without_timeout(const std::string& thread) {
+  long call = -1;
+  unsigned long operation = 0;
+  unsigned long timeout = 0;
+  const std::string text = read_file(thread + "/syscall");
+  if (std::sscanf(text.c_str(), "%ld %*x %lx %*x %lx", &call, &operation, &timeout) != 3)
+    return false;
+  const int command = static_cast<int>(operation) & FUTEX_CMD_MASK;
+  return call == SYS_futex && timeout == 0 &&
+         (command == FUTEX_WAIT || command == FUTEX_WAIT_BITSET);
+}
+
+// Each thread's id, and how often it has fallen asleep. Empty if one of them can wake by itself.
+std::string sleep_counts(pid_t process) {
+  const std::string tasks = "/proc/" + std::to_string(process) + "/task";
+  std::string counts;
+  bool do_all_wait = true;
+  each_number_in(tasks, [&](pid_t number) {
+    const std::string thread = tasks + "/" + std::to_string(number);
+    do_all_wait = do_all_wait && waits_without_timeout(thread);
+    if (!do_all_wait) return;
+    const std::string status = read_file(thread + "/status");
+    const std::size_t at = status.find("\nvoluntary_ctxt_switches:");
+    do_all_wait = at != std::string::npos && status.find("\nState:\tS") != std::string::npos;
+    if (do_all_wait) counts += thread + status.substr(at, status.find('\n', at + 1) - at);
+  });
+  return do_all_wait ? counts : "";
+}
+
 }  // namespace
 
 std::vector<pid_t> children(pid_t process) {
@@ -119,6 +151,13 @@ TreeUse measure(pid_t root) {
     });
   }
   return use;
+}
+
+// One pass proves nothing, since a thread may wake one that was already looked at. With equal counts
+// in two passes, every thread slept all the time between them, and so none is left to wake another.
+bool is_deadlocked(pid_t process) {
+  const std::string first = sleep_counts(process);
+  return !first.empty() && children(process).empty() && sleep_counts(process) == first;
 }
 
 void signal_threads(pid_t process, int signal) {

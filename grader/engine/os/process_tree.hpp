@@ -8,6 +8,7 @@
 //   descendants(root)     every process below `root`, without it
 //   measure(root)         resident memory and CPU time of root's descendants, and whether any of
 //                         their threads could run
+//   is_deadlocked(process)   true only if it has no child, and none of its threads can ever wake
 //   signal_threads(process, signal)   sends it to each thread of the process
 //   end_descendants()     ends and reaps all descendants of the calling process; and counts
 //                         them
@@ -36,6 +37,7 @@ struct TreeUse {
 std::vector<pid_t> children(pid_t process);
 std::vector<pid_t> descendants(pid_t root);
 TreeUse measure(pid_t root);
+bool is_deadlocked(pid_t process);
 void signal_threads(pid_t process, int signal);
 void signal_running_threads(pid_t process, int signal);
 int end_descendants();

@@ -47,7 +47,7 @@ void close_all_but(std::array<int, 4> kept) {
   limit(RLIMIT_CORE, 0);
   limit(RLIMIT_CPU, static_cast<rlim_t>(job.limits.cpu_ms / 1000 + 2), 2);
   limit(RLIMIT_FSIZE, rlim_t{64} << 20);
-  if (job.has_fixed_addresses) keep_addresses_fixed();
+  keep_addresses_fixed();
   sigset_t none;
   ::sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);

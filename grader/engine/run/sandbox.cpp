@@ -72,8 +72,9 @@ fs::path scratch_folder(const fs::path& root) {
   return root / (is_usable ? ".grader" : "build") / "run";
 }
 
+// All names have the same length, so that a test's environment has the same layout in every run.
 Place::Place(const fs::path& scratch)
-    : folder_(scratch / fmt::format("{}-{}", ::getpid(), next_place++)) {
+    : folder_(scratch / fmt::format("{:07}-{:07}", ::getpid(), next_place++)) {
   if (is_first_use(scratch)) remove_left_places(scratch);
   std::error_code ignored;
   fs::remove_all(folder_, ignored);  // of one that had our number
@@ -121,7 +122,6 @@ os::Job make_job(const fs::path& program, const Test& test, const Place& place, 
   job.limits.asleep_wall_ms = timeout_s * 1000;
   job.limits.wall_ms = job.limits.cpu_ms * 2;
   job.limits.memory_bytes = (is_plain ? 1024 : 4096) * mebibyte;
-  job.has_fixed_addresses = !is_plain;
   return job;
 }
 

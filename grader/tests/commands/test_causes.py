@@ -89,6 +89,14 @@ def test_run_searches_no_further_after_an_assertion(course, grade, rechecks):
     assert "planted" in done.stdout and "Looking for" not in done.stderr
 
 
+def test_run_searches_no_further_after_a_schedule_of_the_explorer(course, grade, run, need, rechecks):
+    solve(course, "2a")
+    mutant = course / "grader/mutants/02-concurrency/2a-clone-loads-then-stores.diff"
+    run(need("patch"), "-p2", "-d", course / "labs", "-i", mutant)
+    done = grade("run", "2a.32", course=course, status=1)
+    assert " WRONG " in done.stdout and "Looking for" not in done.stderr and "None found" not in done.stderr
+
+
 def test_a_stub_ends_its_test_although_the_code_tries_again_for_ever(course, grade):
     retry = r'for (;;) try { not_implemented("1a", "the rest"); } catch (...) { puts("caught"); } \g<0>'
     slip(course, "1a", "box.hpp", MAKE, retry)

@@ -93,13 +93,11 @@ TEST_CASE("Parallel tests do not keep each other's pipes open, on kernels before
   CHECK(status == 0);
 }
 
-TEST_CASE("A sanitized program gets its memory where the sanitizer looks for it") {
+TEST_CASE("A judged program runs without address randomisation") {
   if (os::run_process({{"setarch", "-R", "true"}, {}, {}, {}}).status != 0)
     return tests::skip("this machine forbids fixed addresses");
   const TempFolder folder;
-  os::Job job = shell(folder, "cat /proc/self/personality");
-  job.has_fixed_addresses = true;
-  CHECK(os::supervise(job).output == "00040000\n");
+  CHECK(os::supervise(shell(folder, "cat /proc/self/personality")).output == "00040000\n");
 }
 
 TEST_CASE("A sanitizer finds its log in a folder whose name holds blanks and colons") {

@@ -5,10 +5,14 @@
 path contains spaces and parentheses.
 """
 
+import ctypes
+import errno
 import os
+import platform
 import re
 import shlex
 import shutil
+import struct
 import time
 
 import pytest
@@ -17,6 +21,41 @@ from course_files import BOX, ROOT
 SOLUTION = (ROOT / "solutions" / BOX).read_text()
 WRONG = SOLUTION.replace("std::swap(pointer_, taken.pointer_);", "pointer_ = std::exchange(taken.pointer_, nullptr);")
 GRADER = ROOT / "build/grader/grader"
+OWN_TESTS = r"""
+#include <testkit/catch.hpp>
+#include <chrono>
+#include <cstdint>
+#include <cstdio>
+#include <fstream>
+#include <future>
+#include <thread>
+
+TEST_CASE("writes down what a dangling pointer and an uninitialised variable would see", "[1a.my1]") {
+  std::ofstream seen("SEEN", std::ios::app);
+  std::uint64_t* volatile freed = new std::uint64_t[2];
+  delete[] freed;
+  const std::uint64_t key = freed[1];
+  seen << std::hex << &seen << ' ' << std::uint32_t(std::uintptr_t(freed)) << ' ' << key << '\n';
+  const auto dump = [&](const volatile std::uint64_t* words, int count) {
+    for (int i = 0; i < count; ++i) seen << words[i] << ' ';
+  };
+  dump(freed - 512, 1024);
+  dump(reinterpret_cast<const std::uint64_t*>(&seen) - 2048, 2048);
+  seen << '\n';
+  CHECK(seen.good());
+}
+
+TEST_CASE("two threads wait for each other", "[1a.my2]") {
+  std::promise<void> never;
+  std::thread([&] { never.get_future().wait(); }).join();
+}
+
+TEST_CASE("all threads sleep, but one has a deadline", "[1a.my3]") {
+  std::promise<void> never;
+  std::thread([&] { never.get_future().wait_for(std::chrono::milliseconds(300)); }).join();
+  CHECK(true);
+}
+"""
 
 
 @pytest.fixture(scope="module")
@@ -69,3 +108,49 @@ def test_a_terminal_without_escapes(course, run, need):
     line = f"{shlex.quote(str(GRADER))} run 1a.09"
     printed = run(need("script"), "-qec", line, os.devnull, cwd=course, env={"TERM": "dumb"}).stdout
     assert "\x1b" not in printed and "1 passed, 1 judged here" in printed
+
+
+@pytest.fixture
+def seen(course):
+    """Adds OWN_TESTS to the course, and returns the file that the first of them writes."""
+    file = course.parent / "seen.txt"
+    file.unlink(missing_ok=True)
+    source = course / "labs/01-ownership/my_tests/1a/circumstances.cpp"
+    source.parent.mkdir(parents=True, exist_ok=True)
+    source.write_text(OWN_TESTS.replace("SEEN", str(file)))
+    yield file
+    source.unlink()
+
+
+def refuse_personality():
+    """Installs a seccomp filter that refuses this system call, as Docker's does."""
+    load_number, jump_if_equal, answer = 0x20, 0x15, 0x06
+    number = {"x86_64": 135, "aarch64": 92}[platform.machine()]
+    rules = [(load_number, 0, 0, 0), (jump_if_equal, 0, 1, number), (answer, 0, 0, 0x50000 | errno.EPERM),
+             (answer, 0, 0, 0x7fff0000)]
+    code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *rule) for rule in rules))
+    no_new_privileges, set_seccomp, filter_mode = 38, 22, 2
+    prctl = ctypes.CDLL(None).prctl
+    assert prctl(no_new_privileges, *map(ctypes.c_long, (1, 0, 0, 0))) == 0
+    assert prctl(set_seccomp, filter_mode, struct.pack("HP", len(rules), ctypes.addressof(code))) == 0
+
+
+def test_freed_and_uninitialised_memory_is_the_same_in_every_run(course, grade, run, seen):
+    if platform.machine() != "x86_64" or run("setarch", "-R", "true", status=None).returncode != 0:
+        pytest.skip("this machine keeps a random stack canary or random addresses")
+    for _ in range(5):
+        grade("run", "1a.my1", course=course)
+    first, *others = (line.split() for line in seen.read_text().splitlines()[1::2])
+    assert others == [first] * 4
+
+
+def test_stack_and_heap_keep_their_places_where_addresses_cannot_be_fixed(course, grade, seen):
+    for _ in range(2):
+        grade("run", "1a.my1", course=course, preexec_fn=refuse_personality)
+    first, second = seen.read_text().splitlines()[::2]
+    assert first == second
+
+
+def test_a_deadlock_does_not_wait_for_the_time_limit(course, grade, seen):
+    report = grade("run", "1a.my2", "1a.my3", "--timeout", 86400, course=course, status=1, timeout=1800).stdout
+    assert re.search("1a.my2 +DEADLOCK", report) and re.search("1a.my3 +PASS", report)
