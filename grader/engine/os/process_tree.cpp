@@ -153,8 +153,8 @@ TreeUse measure(pid_t root) {
   return use;
 }
 
-// One pass proves nothing, since a thread may wake one that was already looked at. With equal counts
-// in two passes, every thread slept all the time between them, and so none is left to wake another.
+// One pass proves nothing, since a thread may wake one that was already looked at. If two passes
+// agree, every thread slept all the time between them, so none is left to wake another.
 bool is_deadlocked(pid_t process) {
   const std::string first = sleep_counts(process);
   return !first.empty() && children(process).empty() && sleep_counts(process) == first;
