@@ -82,12 +82,12 @@ std::string counts_of_evening(const Course& course, const Lab& lab) {
   return line + say("evening.bonus-count", count_passed(course, bonus), bonus.size()) + "\n";
 }
 
-std::string counts_and_finale(const Course& course, const Lab& lab) {
+std::string counts_and_finale(const Course& course, const Lab& lab, bool is_watched = false) {
   std::string text = counts_of_evening(course, lab);
   if (!is_path_done(course, lab)) return text;
   text += "\n" + say("evening.finale-" + lab.id) + "\n";
   if (count_passed(course, lab.workshop_bonus) == lab.workshop_bonus.size()) return text;
-  return text + "\n" + say("evening.bonus-next") + "\n";
+  return text + "\n" + say(is_watched ? "evening.bonus-key" : "evening.bonus-next") + "\n";
 }
 
 // Finds the function that contains the stub at which `test` stopped. Returns that function's short
@@ -155,7 +155,7 @@ std::string evening_story(Context& context, const RunResult& run, const std::str
 std::string evening_report(Context& context, const Lab& lab, const RunResult& run,
                            std::size_t shown, int rows) {
   const auto open = open_tests(run);
-  if (open.empty()) return counts_and_finale(context.course(), lab);
+  if (open.empty()) return counts_and_finale(context.course(), lab, rows > 0);
   const std::string counts = counts_of_evening(context.course(), lab);
   // The caller has already reserved one row for the counts.
   if (rows > 0) rows -= static_cast<int>(lines_of(counts).size()) - 1;

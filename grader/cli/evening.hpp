@@ -31,8 +31,9 @@ bool is_path_done(const Course& course, const Lab& lab);
 std::vector<const Test*> evening_tests(const Course& course, const Lab& lab);
 // REQUIRES: `run` contains the test `id`, and that test did not pass.
 std::string evening_story(Context& context, const RunResult& run, const std::string& id, int rows);
+// `rows` is the height that the screen of `watch` has left, or 0 in another command.
 std::string evening_report(Context& context, const Lab& lab, const RunResult& run,
-                           std::size_t shown, int rows = 0);  // 0: no limit on the height
+                           std::size_t shown, int rows = 0);
 void show_evening(Context& context, const Lab& lab);
 void greet_at_home(const Course& course, const Task& task);
 

@@ -30,10 +30,11 @@ namespace grader {
 
 namespace {
 
-RunResult judge_tests(Context& context, std::vector<const Test*> tests) {
+RunResult judge_tests(Context& context, std::vector<const Test*> tests, bool stops_early) {
   Request request;
   request.tests = std::move(tests);
   request.tells_errors = true;
+  request.stops_early = stops_early;
   const Fingerprints files = fingerprints(context.course(), request.tests);
   RunResult run = judge(context.course(), request, progress_line(context));
   check_library_use(context.course(), request, run, progress_line(context));
@@ -52,7 +53,7 @@ RunResult judge_task(Context& context, const Task& task) {
   for (std::size_t begin = 0, size = 2; begin < tests.size(); begin += size, size *= 2) {
     const std::size_t end = std::min(tests.size(), begin + size);
     const auto at = [&](std::size_t i) { return tests.begin() + static_cast<std::ptrdiff_t>(i); };
-    run = judge_tests(context, {at(begin), at(end)});
+    run = judge_tests(context, {at(begin), at(end)}, true);
     if (!open_tests(run).empty()) break;
   }
   return run;
@@ -113,7 +114,7 @@ void next(Context& context, const Words& words) {
   const Words wanted = tasks_named(course, words);  // an unknown word ends here
   os::become_subreaper();
   if (const Lab* const lab = evening_lab(course); lab != nullptr && words.empty()) {
-    const RunResult run = judge_tests(context, evening_tests(course, *lab));
+    const RunResult run = judge_tests(context, evening_tests(course, *lab), false);
     context.exit_code = is_path_done(course, *lab) ? 0 : run.exit;  // the bonus is optional
     return fmt::print("{}", evening_report(context, *lab, run, 0));
   }

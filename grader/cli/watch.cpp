@@ -3,17 +3,19 @@
 
 // ./grade watch: judges anew whenever a file is saved, and shows the next test that does not pass.
 //
-// At the start and after each save comes a preview of the test on screen, and of the next ones if
-// it passes. Then comes the whole task, which alone is recorded. The later steps use idle time:
-// they build ahead, and look for undefined behaviour. This file decides which step is due and what
-// interrupts it; watch_screen.hpp has what is shown.
+// At the start and after each save comes a preview of the test on screen, and of the next ones
+// (watch_previews.hpp). Then comes the whole task, which alone is recorded. The later steps use
+// idle time: they build ahead, and look for undefined behaviour. This file decides which step is
+// due and what interrupts it; watch_screen.hpp has what is shown.
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/context.hpp>
 #include <grader/cli/progress.hpp>
 #include <grader/cli/raw_terminal.hpp>
+#include <grader/cli/watch_previews.hpp>
 #include <grader/cli/watch_screen.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/course/translation.hpp>
+#include <grader/engine/build/build_lock.hpp>
 #include <grader/engine/judge/diagnosis.hpp>
 #include <grader/engine/os/foreground.hpp>
 #include <grader/engine/os/interruption.hpp>
@@ -22,34 +24,26 @@
 #include <grader/engine/tools/watch.hpp>
 #include <grader/gradebook/progress.hpp>
 #include <grader/report/tally.hpp>
+#include <grader/report/terminal/focus.hpp>
 
 #include <unistd.h>
 
 #include <algorithm>
 #include <deque>
 #include <memory>
-#include <set>
 
 namespace grader {
 namespace {
 
-// After a save that makes more tests pass, the whole task finds the next failure sooner.
-constexpr int further_previews_max = 4;
+// After giving way, `watch` lets the other command run its tests too. It waits no longer than this,
+// since the command may be one that never ends, such as `join`.
+constexpr int pauses_max = 100;
+constexpr int pause_ms = 300;
 
 struct WatchOptions {
   std::vector<std::string> what;
   bool wants_polling = false;
 };
-
-std::vector<std::filesystem::path> folders_to_watch(const Course& course,
-                                                    const std::vector<const Test*>& tests) {
-  std::set<std::filesystem::path> folders;
-  for (const Lab& lab : course.labs) folders.insert(course.root / "labs" / lab.folder / "src");
-  for (const Test* test : tests)
-    folders.insert(course.root / "labs" / course.lab_of(course.task_of(*test)).folder / "tests" /
-                   test->task);
-  return {folders.begin(), folders.end()};
-}
 
 bool ends_watch(const WatchEvent& event) {
   constexpr char control_d = 4;
@@ -63,6 +57,7 @@ class WatchLoop {
         course_(context.course()),
         wants_polling_(options.wants_polling),
         screen_(context, options.what),
+        previews_(course_),
         files_(folders_to_watch(course_, screen_.tests()), wants_polling_) {}
 
   // Returns when the learner has had enough.
@@ -75,8 +70,8 @@ class WatchLoop {
       }
       if (due_ == Step::none)
         events_.push_back(files_.wait(STDIN_FILENO));
-      else if (is_idle_step() && os::has_foreground(course_.root))
-        take_event(300);
+      else if (os::has_foreground(course_.root) && (is_idle_step() || pauses_left_-- > 0))
+        take_event(pause_ms);
       else
         take_step();
     }
@@ -97,6 +92,7 @@ class WatchLoop {
   }
 
   void obey(const WatchEvent& event) {
+    pauses_left_ = 0;
     saved_.insert(saved_.end(), event.files.begin(), event.files.end());
     if (event.kind == WatchEvent::Kind::changed || event.key == 'r') due_ = Step::preview;
     if (due_ == Step::preview) return;  // no key was meant for the screen that comes next
@@ -123,12 +119,17 @@ class WatchLoop {
   os::Stop what_to_stop() {
     take_event(0);
     if (is_idle_step() && os::has_foreground(course_.root)) return os::Stop::all_work;
+    if (is_asked_to_give_way(course_.root / "build" / build_folder(Sanitize::none))) {
+      pauses_left_ = pauses_max;
+      return os::Stop::all_work;
+    }
     os::Stop stop = os::Stop::nothing;
     for (const WatchEvent& event : events_) stop = std::max(stop, urgency_of(event));
     return stop;
   }
 
   void take_step() {
+    pauses_left_ = 0;
     try {
       if (due_ == Step::preview)
         preview();
@@ -143,6 +144,7 @@ class WatchLoop {
       due_ = static_cast<Step>(static_cast<int>(due_) + 1);
     } catch (const os::Interrupted&) {  // the step stays due
       os::end_strays();
+      if (pauses_left_ > 0) progress_line(context_)("wait", 0, 0, build_folder(Sanitize::none));
     } catch (const UsageError& error) {  // a file is gone: it may come back
       screen_.show_message(translated(error.what()));
       due_ = Step::none;
@@ -169,31 +171,40 @@ class WatchLoop {
   void preview() {
     screen_.show_checking();
     preview_began_ = std::filesystem::file_time_type::clock::now();
-    int further = further_previews_max;
-    const Test* test = &screen_.test_on_screen();
-    while (test != nullptr && passes_preview(*test) && further-- > 0)
-      test = screen_.test_to_preview_next();
+    auto tests = previews_.first(screen_.tests(), screen_.test_on_screen());
+    while (!tests.empty() && passes_preview(tests)) tests = previews_.next(screen_.tests());
+    is_failure_unknown_ = tests.empty();
   }
 
-  bool passes_preview(const Test& test) {
+  bool passes_preview(const std::vector<const Test*>& tests) {
     Request request;
-    request.tests = {&test};
+    request.tests = tests;
     request.is_preview = true;
+    request.stops_early = true;
     request.saved = saved_;
     RunResult run = judge_until_interrupted(request);
     saved_.clear();
     drop_keys(STDIN_FILENO);  // what was typed meanwhile was not meant for this screen
     std::erase_if(events_, [](const WatchEvent& event) { return !ends_watch(event); });
-    const bool has_passed = tests_of(run).front()->verdict == Verdict::pass;
+    const bool has_passed = open_tests(run).empty();
+    previews_.note(run);
     screen_.show_preview(std::move(run));
     return has_passed;
   }
 
+  // If the tests that are cheap to build find a failure, it is shown as one more preview.
   void judge_whole() {
     Request request;
     request.tests = screen_.tests();
+    request.stops_early = is_failure_unknown_;
     const Fingerprints files = fingerprints(course_, request.tests);
     RunResult run = judge_until_interrupted(request);
+    previews_.note(run);
+    is_failure_unknown_ = false;
+    if (tests_of(run).size() < request.tests.size()) {
+      screen_.show_preview(std::move(run));
+      throw os::Interrupted();
+    }
     std::string notice = record_run(course_.root, run, files);
     screen_.show_run(std::move(run), std::move(notice));
   }
@@ -230,8 +241,8 @@ class WatchLoop {
     const os::Interruption interruption([this] { return what_to_stop(); });
     try {
       if (due_ == Step::next_preview) {
-        for (const Test* test : {&screen_.test_on_screen(), screen_.test_to_preview_next()})
-          if (test != nullptr) build_tests_ahead({test}, true);
+        for (const auto& preview : previews_.likely(screen_.tests(), screen_.test_on_screen()))
+          build_tests_ahead(preview, true);
         return;
       }
       if (task == nullptr) return;
@@ -251,9 +262,12 @@ class WatchLoop {
   const Course& course_;
   const bool wants_polling_;
   WatchScreen screen_;
+  PreviewPlan previews_;
   FileWatch files_;
   std::filesystem::file_time_type preview_began_;
   Step due_ = Step::preview;
+  bool is_failure_unknown_ = false;  // all previews since the last save have passed
+  int pauses_left_ = 0;
   std::deque<WatchEvent> events_;
   std::vector<std::filesystem::path> saved_;  // since the last preview
 };
@@ -261,6 +275,7 @@ class WatchLoop {
 void watch(Context& context, const WatchOptions& options) {
   if (!context.is_interactive()) throw UsageError(say("watch.no-terminal"));
   os::become_subreaper();
+  never_ask_to_give_way();
   WatchLoop(context, options).run();
 }
 

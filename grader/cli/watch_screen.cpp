@@ -35,6 +35,12 @@ const TestResult* open_test_of(const RunResult& run, const std::string& id) {
   return nullptr;
 }
 
+// The most direct failure, unless the first test that doesn't pass only hit a stub.
+const TestResult* first_to_mend(const RunResult& run) {
+  const TestResult* const first = open_tests(run).front();
+  return is_red(first->verdict) ? most_direct_failure(run) : first;
+}
+
 }  // namespace
 
 WatchScreen::WatchScreen(Context& context, const std::vector<std::string>& words)
@@ -74,14 +80,6 @@ void WatchScreen::choose_first_test() {
     if (record.last == Verdict::pass) passed_.insert(id);
 }
 
-const Test* WatchScreen::test_to_preview_next() const {
-  const auto next = std::ranges::find_if(tests_, [&](const Test* test) {
-    const bool is_judged = test->modes.empty() || std::ranges::count(test->modes, "none") > 0;
-    return test != on_screen_ && is_judged && !test->is_hidden && !passed_.contains(test->id);
-  });
-  return next != tests_.end() ? *next : nullptr;
-}
-
 // Returns the first unfinished task after the current task, or null if there is none.
 const Task* WatchScreen::task_after() const {
   if (evening_ != nullptr) return nullptr;
@@ -116,7 +114,6 @@ const TestResult* WatchScreen::open_test_on_screen() const {
 }
 
 // Keeps the test on screen while its answer is wrong, unless the edit has broken a passing test.
-// Otherwise shows the most direct failure, unless the first test that doesn't pass only hit a stub.
 const TestResult* WatchScreen::test_to_show(const RunResult& run) const {
   const auto open = open_tests(run);
   if (open.empty()) return nullptr;
@@ -125,8 +122,7 @@ const TestResult* WatchScreen::test_to_show(const RunResult& run) const {
   const auto was_open = [&](const TestResult* test) { return open_test_of(run_, test->id); };
   if (same != nullptr && same->verdict == Verdict::wrong && std::ranges::all_of(open, was_open))
     return same;
-  if (evening_ != nullptr || !is_red(open.front()->verdict)) return open.front();
-  return most_direct_failure(run);
+  return evening_ != nullptr ? open.front() : first_to_mend(run);
 }
 
 void WatchScreen::show_checking() {
@@ -137,12 +133,14 @@ void WatchScreen::show_checking() {
 }
 
 void WatchScreen::show_preview(RunResult run) {
-  const Verdict verdict = tests_of(run).front()->verdict;
-  if (verdict == Verdict::skipped || verdict == Verdict::grader_error) return;
-  on_screen_ = course_.test(tests_of(run).front()->id);
-  if (verdict == Verdict::pass && passed_.insert(on_screen_->id).second)
-    gained_.push_back(on_screen_->id);
-  preview_ = std::move(run);
+  const auto open = open_tests(run);
+  const TestResult& shown = open.empty() ? *tests_of(run).back() : *first_to_mend(run);
+  if (shown.verdict == Verdict::skipped || shown.verdict == Verdict::grader_error) return;
+  on_screen_ = course_.test(shown.id);
+  for (const TestResult* test : tests_of(run))
+    if (test->verdict == Verdict::pass && passed_.insert(test->id).second)
+      gained_.push_back(test->id);
+  preview_ = only_test(run, shown.id);
   draw(View::story);
 }
 
@@ -199,8 +197,10 @@ std::string WatchScreen::undefined_story() const {
   std::string line = "\n";
   if (!is_green())
     line += progress_of_task();
+  else if (evening_ != nullptr)
+    line += evening_report(context_, *evening_, run_, 0, context_.rows());
   else
-    line += evening_ != nullptr ? evening_report(context_, *evening_, run_, 0) : done_line();
+    line += done_line();
   ReportOptions options{context_.use_color(), false, context_.columns(), false};
   options.rows = rows_beside(line);
   return undefined_report(*undefined_, is_green(), course_, options) + line + notice_;
@@ -233,44 +233,6 @@ std::string WatchScreen::done_line() const {
   const Task* const after = task_after();
   if (after == nullptr) return say("watch.all-done", label_) + "\n";
   return say("watch.done", label_, after->id, after->title) + "\n";
-}
-
-// Shows the next test that does not pass. If all tests pass, moves on to the next unfinished task.
-bool WatchScreen::next() {
-  if (const Task* const ahead = task_ahead()) {
-    stand_at(*ahead);
-    return true;
-  }
-  const auto open = open_tests(run_);
-  if (open.empty()) return false;
-  const auto shown = std::ranges::find(open, open_test_on_screen()) - open.begin();
-  on_screen_ = course_.test(open[static_cast<std::size_t>(shown + 1) % open.size()]->id);
-  draw(View::story);
-  return false;
-}
-
-// Each further press of the key shows the next page of the list.
-void WatchScreen::list() {
-  listed_from_ += page_size();
-  if (view_ != View::list || listed_from_ >= tests_of(run_).size()) listed_from_ = 0;
-  draw(View::list);
-}
-
-// Shows the test's own hint first, because that does not use up one of the task's hints.
-void WatchScreen::hint() {
-  if (view_ == View::checking) return;
-  const TestResult* const open = open_test_on_screen();
-  const bool is_open = open != nullptr;
-  if (is_open && view_ != View::message)
-    return show_message(hint_for_test(course_, *on_screen_, open->broken_rule) + "\n" +
-                        say("watch.more-hints", on_screen_->task));
-  if (preview_ && !is_open) return;  // the next failure is not known yet
-  if (!is_open) return show_message(say("watch.no-hint", task_->id));
-  try {
-    show_message(take_next_hint(course_, *on_screen_));
-  } catch (const std::exception& error) {  // keep watching if the task has no hints
-    show_message(error.what());
-  }
 }
 
 std::size_t WatchScreen::page_size() const { return static_cast<std::size_t>(rows_beside("\n")); }

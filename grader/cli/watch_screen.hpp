@@ -5,11 +5,9 @@
 //
 // Interface:
 //   tests(), test_on_screen()  the tests to run, and the one to run first
-//   test_to_preview_next()     the first test that has not passed yet, apart from the test on
-//                              screen; null if there is none
 //   task_ahead()               the task that the key `n` moves to; null until all tests pass
 //   show_checking()            clears the old results after a file is saved
-//   show_preview(run)          shows the early result of one test, until show_run() replaces it
+//   show_preview(run)          shows the early result of a few tests, until show_run() replaces it
 //   show_run(run, notice)      shows the results of all tests
 //   tests_to_recheck()         the tests to search for undefined behaviour: the wrong answer or
 //                              crash on screen, or all tests once they all pass. Empty after
@@ -17,7 +15,7 @@
 //   show_undefined(found)      shows undefined behaviour in place of the test's report, until the
 //                              next save
 //   next(), list(), hint()     handle key presses. next() returns true iff it has moved to another
-//                              task
+//                              task, or to a workshop's bonus
 //
 // The screen moves only to later tasks, and only when the user asks. Editing a file of an earlier
 // task runs the current task's tests again.
@@ -41,7 +39,6 @@ class WatchScreen {
 
   const std::vector<const Test*>& tests() const { return tests_; }
   const Test& test_on_screen() const { return *on_screen_; }
-  const Test* test_to_preview_next() const;
   const Task* task_ahead() const;
   const RunResult& whole_run() const { return run_; }
   std::vector<const Test*> tests_to_recheck() const;
@@ -62,6 +59,7 @@ class WatchScreen {
   enum class View : std::uint8_t { checking, story, list, message };
 
   void stand_at(const Task& task);
+  bool take_bonus();
   void choose_first_test();
   const Task* task_after() const;
   bool is_green() const;

@@ -13,7 +13,7 @@ find_package(Iconv REQUIRED)  # iconv is in glibc, but is a separate library in 
 # program, or add a stub for the function to cli/everyday.cpp.
 set(files_of_start  # builds and starts the demo; every program has it
     "cli/(arguments|choices|demo|progress|start)"
-    "engine/build/(build|build_environment|build_inputs|machine_trouble|packages|stale_objects)"
+    "engine/build/(build|build_environment|build_inputs|build_lock|machine_trouble|packages|stale_objects)"
     "engine/os/(cgroup|file_lock|foreground|interruption|laptop|os_linux|own_children|process_tree|toolchain)"
     "report/(printable|terminal/layout)")
 set(files_of_texts  # also in every program, but compiled with optimisation

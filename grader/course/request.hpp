@@ -50,7 +50,8 @@ struct Request {
   bool wants_variables = false;     // a debugger will run the program
   bool checks_library = false;      // the task's code gets the standard library's assertions
   bool is_being_edited = true;      // in a run of one task, precompile the unedited headers
-  bool is_preview = false;          // a quick build and run of one test; nothing is kept
+  bool is_preview = false;          // a quick build, and a run up to the first failure
+  bool stops_early = false;         // after a failure, leave out the tests that are not built yet
   bool tells_errors = false;        // send the first compiler error to Progress at once
   bool is_untrusted = false;        // judge mode: REQUIRES a pristine copy of the course
   std::string refusal;              // judge mode: why the submission was rejected
@@ -64,7 +65,7 @@ struct Request {
   std::function<void(std::int64_t duration_ms)> on_hang = {};
 };
 
-// Receives progress reports, all from one thread: the stage ("configure", "build", "run"), the
+// Receives progress reports, all from one thread: the stage ("wait", "build", "run", ...), the
 // number of items done, their total, and the current item. For the stage "error", `what` is the
 // compiler's first error in the learner's files.
 using Progress =

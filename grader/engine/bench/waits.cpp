@@ -7,6 +7,7 @@
 #include <grader/engine/bench/bench.hpp>
 #include <grader/engine/bench/learner_copy.hpp>
 #include <grader/engine/bench/next_failure.hpp>
+#include <grader/engine/bench/next_stub.hpp>
 #include <grader/engine/bench/waits.hpp>
 #include <grader/engine/os/os.hpp>
 #include <grader/report/printable.hpp>
@@ -139,8 +140,10 @@ TaskWaits measure_task(const Course& course, const Task& task, TimedLearner& lea
     if (has_failed(waits.tests.back())) return waits;
   }
   if (!task.is_project) waits.watch = measure_watch(course, task, learner.copy(), learner.grader());
-  if (waits.watch && waits.watch->error.empty())
+  if (waits.watch && waits.watch->error.empty()) {
     waits.watch->next_failure_s = time_next_failure(course, task, learner.copy(), learner.grader());
+    waits.watch->next_stub_s = time_next_stub(course, task, learner.copy(), learner.grader());
+  }
   learner.copy().edit(task);
   if (waits.watch && !waits.watch->error.empty()) {
     waits.error = say("waits.failed", "watch " + waits.watch->test, waits.watch->error);

@@ -59,10 +59,12 @@ std::string tasks_table(const std::vector<TaskWaits>& tasks) {
 }
 
 std::string watch_line(const std::string& task, const WatchWaits& watch) {
-  const std::string next =
-      watch.next_failure_s ? fmt::format("{:.2f}", *watch.next_failure_s) : "-";
-  return fmt::format("{}{:13.2f}{:13.2f}{:>15}     {}\n", pad(task, task_id_columns),
-                     watch.wrong_edit_s, watch.typo_s, next, watch.test);
+  const auto cell = [](std::optional<double> seconds) {
+    return seconds ? fmt::format("{:.2f}", *seconds) : "-";
+  };
+  return fmt::format("{}{:13.2f}{:13.2f}{:>15}{:>13}     {}\n", pad(task, task_id_columns),
+                     watch.wrong_edit_s, watch.typo_s, cell(watch.next_failure_s),
+                     cell(watch.next_stub_s), watch.test);
 }
 
 std::string watch_table(const std::vector<TaskWaits>& tasks) {
@@ -70,9 +72,9 @@ std::string watch_table(const std::vector<TaskWaits>& tasks) {
   for (const TaskWaits& waits : tasks)
     if (waits.watch && waits.error.empty()) rows += watch_line(waits.task, *waits.watch);
   if (rows.empty()) return "";
-  return fmt::format("\n{}{:>13}{:>13}{:>15}     {}\n", pad("watch", task_id_columns),
+  return fmt::format("\n{}{:>13}{:>13}{:>15}{:>13}     {}\n", pad("watch", task_id_columns),
                      say("waits.column-wrong"), say("waits.column-typo"), say("waits.column-next"),
-                     say("waits.column-shown")) +
+                     say("waits.column-stub"), say("waits.column-shown")) +
          rows;
 }
 
@@ -134,9 +136,12 @@ nlohmann::ordered_json task_json(const TaskWaits& waits) {
                     {"mutant", waits.watch->mutant},
                     {"wrong_edit_s", waits.watch->wrong_edit_s},
                     {"typo_s", waits.watch->typo_s},
-                    {"next_failure_s", nullptr}};
+                    {"next_failure_s", nullptr},
+                    {"next_stub_s", nullptr}};
   if (waits.watch && waits.watch->next_failure_s)
     all["watch"]["next_failure_s"] = *waits.watch->next_failure_s;
+  if (waits.watch && waits.watch->next_stub_s)
+    all["watch"]["next_stub_s"] = *waits.watch->next_stub_s;
   return all;
 }
 

@@ -32,6 +32,7 @@ struct WatchWaits {
   double typo_s = 0;
   std::string error;                          // if not empty, the figures mean nothing
   std::optional<double> next_failure_s = {};  // next_failure.hpp
+  std::optional<double> next_stub_s = {};     // next_stub.hpp
 };
 
 // Returns nullopt if the task has no such mutant, for example in a handout.

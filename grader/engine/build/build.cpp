@@ -5,10 +5,10 @@
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/build/build_environment.hpp>
 #include <grader/engine/build/build_inputs.hpp>
+#include <grader/engine/build/build_lock.hpp>
 #include <grader/engine/build/machine_trouble.hpp>
 #include <grader/engine/build/packages.hpp>
 #include <grader/engine/build/stale_objects.hpp>
-#include <grader/engine/os/file_lock.hpp>
 
 #include <algorithm>
 #include <cstdio>
@@ -166,7 +166,7 @@ BuildResult in_build_folder(const fs::path& root, std::string_view mode, const S
   const fs::path folder = root / "build" / mode;
   if (const std::string trouble = trouble_with(folder); !trouble.empty())
     return not_configured(trouble, "");
-  const FileLock lock(folder / "grader.lock");
+  const BuildLock lock(folder, progress);
   try {
     if (is_current && is_current()) {
       progress("build", 0, 0, "");

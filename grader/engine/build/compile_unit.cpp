@@ -57,8 +57,8 @@ os::Completed compile_unit(const Unit& unit, const std::string& copy, const RunC
     done = compiler({"-Wno-error", file.path});
   } else if (unit.kind == UnitKind::added) {
     done = compiler({file.path});
-  } else if (!unit.only_test.empty()) {
-    write_text(copy, scoped_test(file.path, with_one_test(file.text, unit.only_test)));
+  } else if (!unit.only_tests.empty()) {
+    write_text(copy, scoped_test(file.path, with_only_tests(file.text, unit.only_tests)));
     done = compiler({"-iquote", file.path.substr(0, file.path.rfind('/')), copy});
   } else {
     const bool is_test = unit.kind == UnitKind::tests && has(file.text, "TEST_CASE");

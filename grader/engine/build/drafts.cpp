@@ -8,6 +8,13 @@
 
 namespace grader {
 namespace fs = std::filesystem;
+namespace {
+
+// Compiling this many bytes of given code takes some seconds. Tests are built apart only to save
+// more than that, since a build of few units leaves processors idle.
+constexpr std::size_t postponed_bytes_min = 60'000;
+
+}  // namespace
 
 bool is_listed(const SourceList& files, const SourceFile* file) {
   return std::find(files.begin(), files.end(), file) != files.end();
@@ -36,6 +43,7 @@ void Drafter::find_files(const std::vector<WantedTest>& tests) {
 
 std::list<Draft> Drafter::draft(const std::vector<WantedTest>& tests) {
   find_files(tests);
+  wanted_.clear();
   std::list<Draft> drafts;
   const bool is_one_task = tests.front().test->task == tests.back().test->task;
   std::map<std::string, std::pair<Draft*, WantedTest>> by_name;
@@ -75,9 +83,45 @@ std::list<Draft> Drafter::draft(const std::vector<WantedTest>& tests) {
         draft->helpers.push_back(beside);
     }
   }
-  if (options_.is_preview) return drafts;
+  if (options_.is_preview) {
+    // Two files compile sooner side by side. More files gain from sharing their templates.
+    if (wanted_.size() == 2) joining_.alone.insert(wanted_.begin(), wanted_.end());
+    return drafts;
+  }
   for (auto& [name, entry] : by_name) widen_to_what_is_built(*entry.first, entry.second);
   return drafts;
+}
+
+// For each file of these tests, the bytes of the given sources that it needs and the store lacks.
+std::map<const SourceFile*, std::size_t> Drafter::missing_bytes(
+    const std::vector<WantedTest>& tests) {
+  std::map<const SourceFile*, std::size_t> bytes;
+  for (Draft& program : draft(tests)) {
+    plan(program);
+    std::set<const SourceFile*> missing;
+    for (const Unit& unit : program.units)
+      if (unit.kind == UnitKind::given && !store_.has(unit))
+        missing.insert(unit.files.begin(), unit.files.end());
+    for (const SourceFile* file : program.files) {
+      if (missing.empty()) break;
+      SourceList own = program.helpers;
+      own.push_back(file);
+      for (const SourceFile* source : program.planner->given_for(program.flavour, own))
+        if (missing.contains(source)) bytes[file] += source->text.size();
+    }
+  }
+  return bytes;
+}
+
+std::vector<WantedTest> Drafter::cheapest(const std::vector<WantedTest>& tests) {
+  std::vector<WantedTest> open = tests;
+  std::erase_if(open, [](const WantedTest& wanted) { return wanted.test->is_hidden; });
+  if (open.size() < 2) return tests;
+  auto bytes = missing_bytes(open);
+  const auto cost = [&](const WantedTest& wanted) { return bytes[file_of(*wanted.test)]; };
+  const std::size_t cost_max = 2 * cost(std::ranges::min(open, {}, cost)) + postponed_bytes_min;
+  const auto is_dear = [&](const WantedTest& wanted) { return cost(wanted) > cost_max; };
+  return std::erase_if(open, is_dear) > 0 ? open : tests;
 }
 
 // If the objects for all test files of the lab or task are already cached, adds all those files to

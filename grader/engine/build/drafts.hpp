@@ -7,6 +7,8 @@
 //   drafter.draft(tests)      one draft (a planned program) per task, visibility and flavour. When
 //                             several tasks are run on the reference, there is just one draft per
 //                             lab and flavour, since no edit will force a rebuild
+//   drafter.cheapest(tests)   the public tests that need the least given code to be compiled. All
+//                             tests, unless another public test needs much more
 //   drafter.plan(draft)       fills in the draft's units
 //   drafter.join_less(unit)   records that the unit failed to compile, so that later plans split it
 //   drafter.file_of(test)     the test's source file, or null if there is none
@@ -49,12 +51,14 @@ class Drafter {
       : course_(course), options_(options), store_(store) {}
 
   std::list<Draft> draft(const std::vector<WantedTest>& tests);
+  std::vector<WantedTest> cheapest(const std::vector<WantedTest>& tests);
   void plan(Draft& draft);
   void join_less(const Unit& unit);
   const SourceFile* file_of(const Test& test) { return file_of_[test.id]; }
   bool is_wanted(const SourceFile* file) const { return wanted_.contains(file); }
 
  private:
+  std::map<const SourceFile*, std::size_t> missing_bytes(const std::vector<WantedTest>& tests);
   void find_files(const std::vector<WantedTest>& tests);
   UnitPlanner& planner_for(const Lab& lab, const Task* task, Code code);
   void widen_to_what_is_built(Draft& draft, const WantedTest& first);

@@ -49,9 +49,12 @@ bool repeats_a_function(const Course& course, const Task& task, const fs::path& 
   return false;
 }
 
-ShortCuts short_cuts_for(const Course& course, const Task& task, const Test& test) {
+ShortCuts short_cuts_for(const Course& course, const Task& task,
+                         const std::vector<WantedTest>& wanted) {
   const fs::path folder = course.root / "build/preview" / task.id;
-  ShortCuts short_cuts{test.id, {}, {}};
+  ShortCuts short_cuts{wanted.front().test->id, {}, {}, {}};
+  for (std::size_t i = 1; i < wanted.size(); ++i)
+    short_cuts.further_tests.push_back(wanted[i].test->id);
   for (const std::string& name : task.files) {
     const fs::path header = path_in_lab(course, task, name);
     const auto split = is_data_file(name) ? std::nullopt : split_header(read_text(header), header);
@@ -70,12 +73,25 @@ ShortCuts short_cuts_for(const Course& course, const Task& task, const Test& tes
 
 }  // namespace
 
-BuildResult build_preview(const Course& course, const WantedTest& wanted, TestBuild options,
-                          const std::vector<fs::path>& saved, const Progress& progress) {
-  const Task& task = course.task_of(*wanted.test);
+void keep_only_previewed(const ShortCuts& short_cuts, Unit& unit) {
+  if (short_cuts.test.empty()) return;
+  std::vector<std::string> ids = short_cuts.further_tests;
+  ids.insert(ids.begin(), short_cuts.test);
+  for (const std::string& id : ids) {
+    const auto has_it = [&](const SourceFile* file) { return has(file->text, "[" + id + "]"); };
+    if (std::ranges::none_of(unit.files, has_it)) continue;
+    unit.only_tests.push_back(id);
+    unit.key += "-" + id;
+  }
+}
+
+BuildResult build_preview(const Course& course, const std::vector<WantedTest>& wanted,
+                          TestBuild options, const std::vector<fs::path>& saved,
+                          const Progress& progress) {
+  const Task& task = course.task_of(*wanted.front().test);
   options.is_preview = true;
   try {
-    options.short_cuts = short_cuts_for(course, task, *wanted.test);
+    options.short_cuts = short_cuts_for(course, task, wanted);
   } catch (const CourseError&) {
     // Go on without short cuts. If the cause is a full disk, the build below reports that.
   }
@@ -83,14 +99,18 @@ BuildResult build_preview(const Course& course, const WantedTest& wanted, TestBu
     if (const fs::path header = path_in_lab(course, task, name);
         !is_data_file(name) && std::ranges::count(saved, header) > 0)
       options.checked_headers.push_back(header);
-  BuildResult result = build_tests(course, {wanted}, options, progress);
-  if (!result.is_configured) return result;
-  const Built& built = result.programs.at(wanted.test->id);
-  const bool is_learners_error =
-      options.short_cuts.definitions.empty() && learners_error(built.output, course.root);
-  if (built.is_ok || is_learners_error) return result;
+  BuildResult result = build_tests(course, wanted, options, progress);
+  const auto may_be_of_short_cuts = [&](const auto& entry) {
+    const Built& built = entry.second;
+    if (built.is_ok) return false;
+    const auto error = learners_error(built.output, course.root);
+    // An error in a template may be that of only one of the tests.
+    return !options.short_cuts.definitions.empty() || !error ||
+           (error->is_in_instantiation && wanted.size() > 1);
+  };
+  if (std::ranges::none_of(result.programs, may_be_of_short_cuts)) return result;
   options.short_cuts = {};
-  return build_tests(course, {wanted}, options, progress);
+  return build_tests(course, wanted, options, progress);
 }
 
 }  // namespace grader

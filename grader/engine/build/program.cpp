@@ -28,6 +28,27 @@ void take_built(const BuildResult& result, std::deque<Program>& programs) {
   programs = std::move(parts);
 }
 
+std::deque<Program> take_left_out(const BuildResult& result, std::deque<Program>& programs) {
+  const auto part = [&](bool is_built) {
+    std::deque<Program> parts;
+    for (const Program& program : programs) {
+      Program some = program;
+      some.tests.clear();
+      some.results.clear();
+      for (std::size_t i = 0; i < program.tests.size(); ++i) {
+        if (result.programs.contains(program.tests[i]->id) != is_built) continue;
+        some.tests.push_back(program.tests[i]);
+        some.results.push_back(program.results[i]);
+      }
+      if (!some.tests.empty()) parts.push_back(std::move(some));
+    }
+    return parts;
+  };
+  std::deque<Program> left_out = part(false);
+  programs = part(true);
+  return left_out;
+}
+
 std::vector<WantedTest> wanted_by(const std::deque<Program>& programs) {
   std::vector<WantedTest> wanted;
   for (const Program& program : programs)

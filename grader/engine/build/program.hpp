@@ -32,6 +32,9 @@ struct Program {
 // outcomes, for example because one file did not compile, the program is split into several.
 void take_built(const BuildResult& result, std::deque<Program>& programs);
 
+// Moves the tests that the build has left out (TestBuild::takes_cheapest) to the returned programs.
+std::deque<Program> take_left_out(const BuildResult& result, std::deque<Program>& programs);
+
 std::vector<WantedTest> wanted_by(const std::deque<Program>& programs);
 
 }  // namespace grader

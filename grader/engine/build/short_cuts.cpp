@@ -67,7 +67,7 @@ std::optional<std::string> declared(const OuterDeclaration& declaration) {
 
 }  // namespace
 
-std::string with_one_test(const std::string& text, const std::string& id) {
+std::string with_only_tests(const std::string& text, const std::vector<std::string>& ids) {
   std::string rest;
   std::size_t copied = 0;
   for (const OuterDeclaration& function : declarations_of(text)) {
@@ -75,11 +75,12 @@ std::string with_one_test(const std::string& text, const std::string& id) {
     rest.append(text, copied, function.begin() - copied);
     copied = function.begin();
     const std::string head = on_one_line(function);
+    const auto is_it = [&](const std::string& id) { return has(head, "[" + id + "]"); };
     if (!head.starts_with("TEST_CASE(")) {
       // Mark helper functions as inline. Without optimisation, GCC generates code even for a
       // function that nothing calls, unless it is inline.
       if (!head.starts_with('[') && !has_any_token(function, "inline template")) rest += "inline ";
-    } else if (!has(head, "[" + id + "]")) {
+    } else if (std::ranges::none_of(ids, is_it)) {
       rest += line_breaks_of(std::string_view(text).substr(copied, function.end - copied));
       copied = function.end;
     }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Generates reduced source files for a preview, the quick run of one test after a save. The preview
+// Generates reduced source files for a preview, the quick run of a few tests after a save. The preview
 // compiles them in place of the real files, so that the compiler has fewer functions to generate
 // (docs/decisions/0083-a-preview-comes-first.md).
 //
 // Interface:
-//   with_one_test(text, id)        a test file without its other TEST_CASEs
+//   with_only_tests(text, ids)     a test file without its other TEST_CASEs
 //   split_header(text, path)       splits a header of inline functions into declarations and a
 //                                  source file with the bodies. Returns nullopt if the header has
 //                                  any other executable code
@@ -20,6 +20,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace grader {
 
@@ -28,7 +29,7 @@ struct SplitHeader {
   std::string definitions;
 };
 
-std::string with_one_test(const std::string& text, const std::string& id);
+std::string with_only_tests(const std::string& text, const std::vector<std::string>& ids);
 std::optional<SplitHeader> split_header(std::string text, const std::string& path);
 
 }  // namespace grader

@@ -27,7 +27,7 @@ class TestPrograms {
         drafter_(course, options, store_),
         compiler_(course, options, progress, folder, store_) {}
 
-  BuildResult build(const std::vector<WantedTest>& tests);
+  BuildResult build(std::vector<WantedTest> tests);
   const std::set<std::string>& built_targets() const { return compiler_.built_targets(); }
 
  private:
@@ -188,8 +188,9 @@ void TestPrograms::point_to(const std::string& target, const fs::path& program) 
   if (ignored) fs::copy_file(program, link);  // the file system has no symbolic links
 }
 
-BuildResult TestPrograms::build(const std::vector<WantedTest>& tests) {
+BuildResult TestPrograms::build(std::vector<WantedTest> tests) {
   if (folder_ != nullptr) store_.forget_unfinished();
+  if (options_.takes_cheapest) tests = drafter_.cheapest(tests);
   drafts_ = drafter_.draft(tests);
   if (!options_.checked_headers.empty()) check_headers();
   while (!drafts_.empty()) {

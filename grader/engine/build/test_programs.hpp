@@ -5,7 +5,8 @@
 // judging.
 //
 // Interface: build_tests(course, tests, options, progress) maps the id of each test to the program
-// that contains it, or to the reason why that program could not be built.
+// that contains it, or to the reason why that program could not be built. With
+// `takes_cheapest` it may leave tests out, but never all; the caller then asks for those again.
 //
 // Invariants: a test's build result does not depend on which other tests are built with it. If a
 // joined unit (several files compiled as one) fails, its files are compiled one by one, and those
@@ -25,9 +26,10 @@ namespace grader {
 
 // What a preview compiles in place of the real files (short_cuts.hpp).
 struct ShortCuts {
-  // The id of the previewed test. If its file is affected by edits, the file's other TEST_CASEs are
-  // left out.
+  // The ids of the first previewed test, and of those after it. If their files are affected by
+  // edits, the files' other TEST_CASEs are left out.
   std::string test;
+  std::vector<std::string> further_tests;
   std::filesystem::path declarations;  // a folder of headers that replace those in the task's src/
   std::vector<std::filesystem::path> definitions;  // one source file for each of those headers
 };
@@ -42,6 +44,7 @@ struct TestBuild {
   bool checks_library = false;    // the task's code gets the standard library's assertions
   bool tells_errors = false;      // report the first error early, as the stage "error" of Progress
   bool is_preview = false;        // stop at the first compiler error; don't update links in bin/
+  bool takes_cheapest = false;    // leave out the tests that need much more code to be compiled
   ShortCuts short_cuts;
   // Headers that get a syntax check even if no program includes them.
   std::vector<std::filesystem::path> checked_headers;

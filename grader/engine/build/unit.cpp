@@ -4,6 +4,7 @@
 #include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/name_clashes.hpp>
+#include <grader/engine/build/short_cuts.hpp>
 #include <grader/engine/build/unit.hpp>
 #include <grader/engine/os/toolchain.hpp>
 
@@ -81,10 +82,11 @@ std::string include_lines(const SourceList& files) {
 
 // Wraps a test file in its namespace. Its #include lines are dropped, because the joined unit
 // already has them at the top, outside the namespace.
-std::string wrapped_test(const SourceFile& file) {
+std::string wrapped_test(const SourceFile& file, const std::vector<std::string>& only_tests) {
   std::string text = "namespace " + test_namespace(file.text) + " {\n";
   text += line_directive(1, file.path);
-  for (const std::string& line : lines_of(file.text))
+  for (const std::string& line :
+       lines_of(only_tests.empty() ? file.text : with_only_tests(file.text, only_tests)))
     text += (line.starts_with("#include") ? "" : line) + "\n";
   return text + "}\n";
 }
@@ -137,7 +139,7 @@ std::string text_of(const Unit& unit) {
     text = "#pragma GCC diagnostic ignored \"-Wshadow\"\n" + include_lines(unit.files);
   for (std::size_t i = 0; i < unit.files.size(); ++i) {
     if (unit.kind == UnitKind::given) text += "#include \"" + unit.files[i]->path + "\"\n";
-    if (unit.kind == UnitKind::tests) text += wrapped_test(*unit.files[i]);
+    if (unit.kind == UnitKind::tests) text += wrapped_test(*unit.files[i], unit.only_tests);
   }
   return text;
 }

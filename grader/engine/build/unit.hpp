@@ -58,7 +58,8 @@ struct Unit {
   const Prelude* task = nullptr;  // the task's own prelude, which begins with `base`; may be null
   bool checks_library = false;    // with the standard library's assertions
   bool sees_task = false;         // is it compiled again after an edit of the task's files?
-  std::string only_test;          // if set, the id of the only test in the file that is compiled
+  // If there are any, the ids of the only tests in the files that are compiled.
+  std::vector<std::string> only_tests;
   SourceList closure;
   std::string key;
 

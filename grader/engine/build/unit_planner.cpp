@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/text.hpp>
+#include <grader/engine/build/preview_build.hpp>
 #include <grader/engine/build/unit_planner.hpp>
 
 #include <algorithm>
@@ -123,7 +124,7 @@ Toolchain& UnitPlanner::toolchain(Flavour flavour, bool has_overlay) {
   }
   // Use DWARF 4. With DWARF 5, addr2line 2.40 attributes a header's code to the unit's .cpp file.
   words.emplace_back("-gdwarf-4");
-  words.emplace_back(options_.wants_variables ? "-g2" : "-g1");
+  words.emplace_back("-g1");  // ObjectStore::command_for raises this for a debugger
   return toolchains_.try_emplace(key, std::move(recipe), files_).first->second;
 }
 
@@ -165,27 +166,31 @@ SourceList UnitPlanner::given_for(Flavour flavour, const SourceList& tests,
   return roots;
 }
 
+SourceList UnitPlanner::with_folders_of(const SourceList& extras, Flavour flavour,
+                                        const SourceList& tests) {
+  SourceList wanted;
+  for (SourceList needed = given_for(flavour, tests); needed.size() != wanted.size();) {
+    std::set<std::string> rooms;
+    for (const SourceFile* source : needed) rooms.insert(folder_of_source(*source));
+    wanted = needed;
+    for (const SourceFile* source : extras)
+      if (rooms.contains(folder_of_source(*source))) needed.push_back(source);
+    needed = given_for(flavour, tests, needed);
+  }
+  return wanted;
+}
+
 // Returns the given sources for `tests`, plus extras that let other programs reuse the same units.
 // A lab's build adds whole folders. A task's build adds the sources for the task's other tests.
-// If only some tests run, an extra is dropped if it would make each edit recompile more files.
+// If only some tests run, an extra is dropped if it would make each edit recompile more files, or
+// if it is in a folder that these tests do not need.
 SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& tests) {
-  SourceList wanted;
-  if (toolchain(flavour).recipe.has_given) return wanted;
-  if (task_ == nullptr) {
-    for (SourceList needed = given_for(flavour, tests); needed.size() != wanted.size();) {
-      std::set<std::string> rooms;
-      for (const SourceFile* source : needed) rooms.insert(folder_of_source(*source));
-      wanted = needed;
-      for (const SourceFile* source : given_)
-        if (rooms.contains(folder_of_source(*source))) needed.push_back(source);
-      needed = given_for(flavour, tests, needed);
-    }
-    return wanted;
-  }
+  if (toolchain(flavour).recipe.has_given) return {};
+  if (task_ == nullptr) return with_folders_of(given_, flavour, tests);
   SourceList all = tests;
   for (const bool is_hidden : {false, true})
     append_sources(all, files_in(test_folder(course_, *task_, is_hidden, flavour)));
-  wanted = given_for(flavour, all);
+  SourceList wanted = given_for(flavour, all);
   if (tests.size() >= files_in(folder_of_source(*tests.front())).size()) return wanted;
   const auto is_edited = [&](const SourceFile* source) { return sees_task(flavour, *source); };
   std::erase_if(wanted, is_edited);
@@ -194,7 +199,7 @@ SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& test
   };
   if (const auto needed = edited_with({}); edited_with(wanted) > needed)
     std::erase_if(wanted, [&](const SourceFile* source) { return edited_with({source}) > needed; });
-  return given_for(flavour, tests, wanted);
+  return with_folders_of(wanted, flavour, tests);
 }
 
 Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
@@ -213,14 +218,9 @@ Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {
   unit.sees_task = is_edited;
   unit.checks_library = is_edited && options_.checks_library;
   if (unit.checks_library) unit.key += "-checked";
-  const std::string& test = options_.short_cuts.test;
-  const bool has_test = kind == UnitKind::tests && unit.is_one_file() && !test.empty() &&
-                        has(unit.files.front()->text, "[" + test + "]");
   // A compile test is alone in its file, so there are no other tests to leave out.
-  if (is_edited && has_test && flavour != Flavour::compile) {
-    unit.only_test = test;
-    unit.key += "-" + test;
-  }
+  if (is_edited && kind == UnitKind::tests && flavour != Flavour::compile)
+    keep_only_previewed(options_.short_cuts, unit);
   return unit;
 }
 

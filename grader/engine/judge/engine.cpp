@@ -5,7 +5,6 @@
 #include <grader/course/parts.hpp>
 #include <grader/course/sources.hpp>
 #include <grader/engine/build/build.hpp>
-#include <grader/engine/build/machine_trouble.hpp>
 #include <grader/engine/build/preview_build.hpp>
 #include <grader/engine/judge/base.hpp>
 #include <grader/engine/judge/blame.hpp>
@@ -17,17 +16,17 @@
 #include <grader/engine/judge/intake.hpp>
 #include <grader/engine/judge/miscompiles.hpp>
 #include <grader/engine/judge/misconceptions.hpp>
-#include <grader/engine/judge/run_program.hpp>
+#include <grader/engine/judge/run_built.hpp>
 #include <grader/engine/judge/score.hpp>
 #include <grader/engine/judge/step_commands.hpp>
 #include <grader/engine/judge/symbol_gate.hpp>
-#include <grader/engine/os/os.hpp>
-#include <grader/engine/os/workers.hpp>
+#include <grader/report/terminal/focus.hpp>
+#include <grader/report/told.hpp>
 
 #include <algorithm>
 #include <chrono>
 #include <deque>
-#include <mutex>
+#include <set>
 
 namespace grader {
 namespace {
@@ -116,22 +115,6 @@ std::deque<Program> make_programs(const Course& course, const Request& request, 
   return programs;
 }
 
-// Of tests that have no verdict yet. It costs the learner nothing.
-void blame_machine(const std::string& sentence, const std::string& output, Program& program) {
-  for (TestResult* result : program.results) {
-    if (result->verdict != Verdict::grader_error) continue;
-    result->verdict = Verdict::grader_error;
-    result->message = sentence;
-    result->failure.emplace();
-    result->failure->sentence = result->message;
-    result->failure->detail = output;
-  }
-}
-
-int job_count(const Request& request) {
-  return request.jobs > 0 ? request.jobs : os::processor_count();
-}
-
 BuildResult build_for(const Course& course, const Request& request, std::deque<Program>& programs,
                       FileStates& files, const Progress& progress) {
   TestBuild options;
@@ -145,20 +128,25 @@ BuildResult build_for(const Course& course, const Request& request, std::deque<P
   if (request.is_untrusted) return build_enclosed(course, options, programs, progress);
   options.tells_errors = request.tells_errors;
   options.given_files = &files;
+  options.takes_cheapest = request.tree == Tree::labs &&
+                           request.tests.front()->task == request.tests.back()->task &&
+                           (request.stops_early || request.tells_errors);
   const std::vector<WantedTest> wanted = wanted_by(programs);
-  if (request.is_preview)
-    return build_preview(course, wanted.front(), options, request.saved, progress);
+  if (request.is_preview) return build_preview(course, wanted, options, request.saved, progress);
   return build_tests(course, wanted, options, progress);
 }
 
-bool build_all(const Course& course, const Request& request, std::deque<Program>& programs,
-               FileStates& files, const Progress& progress) {
-  if (programs.empty()) return true;  // all refused, or skipped
+// Returns the programs that are left for a later round.
+std::deque<Program> build_round(const Course& course, const Request& request,
+                                std::deque<Program>& programs, FileStates& files,
+                                const Progress& progress) {
   const BuildResult built = build_for(course, request, programs, files, progress);
   if (!built.is_configured) {
     for (Program& program : programs) blame_machine(built.trouble, built.output, program);
-    return false;
+    programs.clear();
+    return {};
   }
+  std::deque<Program> later = take_left_out(built, programs);
   take_built(built, programs);
   for (Program& program : programs) {
     if (program.built.is_ok && request.is_untrusted)
@@ -169,55 +157,59 @@ bool build_all(const Course& course, const Request& request, std::deque<Program>
     else
       blame_machine(program.built.trouble, program.built.output, program);
   }
-  return true;
+  return later;
 }
 
-// The tests of each program, in as many shares as there are workers, so that no worker has nothing
-// to do at the end. Tests with real threads stay together: each one needs the processors.
-std::deque<Program> shares_of(const std::deque<Program>& programs, std::size_t workers) {
-  std::deque<Program> shares;
-  for (const Program& program : programs) {
-    if (!program.built.is_ok) continue;
-    const Flavour flavour = program.tests.front()->flavour;
-    const bool is_free = flavour == Flavour::threads || flavour == Flavour::process;
-    const std::size_t count = is_free ? 1 : std::min(workers, program.tests.size());
-    for (std::size_t first = 0; first < count; ++first) {
-      Program& share = shares.emplace_back(program);
-      share.tests.clear();
-      share.results.clear();
-      for (std::size_t i = first; i < program.tests.size(); i += count) {
-        share.tests.push_back(program.tests[i]);
-        share.results.push_back(program.results[i]);
-      }
-    }
+// Do the verdicts so far tell the learner what to do next? A stub does not if an earlier test is
+// still to come, since that test may stop at the stub of an earlier step.
+bool tells_what_to_do(const RunResult& run, const std::set<std::string>& waiting) {
+  bool is_after_gap = false;
+  for (const TestResult* test : open_tests(run)) {
+    if (test->visibility == Visibility::hidden) continue;
+    if (waiting.contains(test->id))
+      is_after_gap = true;
+    else if (is_red(test->verdict) || !is_after_gap)
+      return true;
   }
-  return shares;
+  return false;
 }
 
-void run_all(const Course& course, const Request& request, const std::deque<Program>& built,
-             const Progress& progress) {
-  std::deque<Program> programs = shares_of(built, static_cast<std::size_t>(job_count(request)));
-  int total = 0;
-  for (const Program& program : programs) total += static_cast<int>(program.tests.size());
-  std::mutex mutex;
-  int done = 0;
-  progress("run", 0, total, "");
-  os::run_on_workers(job_count(request), programs.size(), [&](std::size_t i) {
-    auto began = Clock::now();  // a test's own duration lacks the runs that explain its failure
-    const auto on_test = [&](const TestResult& result) {
-      const std::lock_guard lock(mutex);
-      progress("run", ++done, total, result.id);
-      const bool hangs = result.verdict == Verdict::timeout || result.verdict == Verdict::deadlock;
-      if (hangs && request.on_hang) request.on_hang(ms_since(began));
-      began = Clock::now();
-    };
-    try {
-      run_program(course, request, programs[i], on_test);
-    } catch (const std::exception& error) {  // the other programs still get their verdicts
-      const std::string trouble = trouble_in(error.what());
-      blame_machine(trouble.empty() ? say("engine.not-run") : trouble, error.what(), programs[i]);
-    }
-  });
+// Names a test that has failed already, in place of any later error, while the build goes on.
+Progress with_failure_of(const RunResult& run, const Progress& progress) {
+  const auto open = open_tests(run);
+  const auto failed = std::ranges::find_if(open, is_red, &TestResult::verdict);
+  if (failed == open.end()) return progress;
+  return [&progress, id = (*failed)->id](std::string_view stage, int done, int total,
+                                         std::string_view what) {
+    if (stage == "build" && total > 0) progress("build-after-failure", done, total, id);
+    if (stage != "build" && stage != "error") progress(stage, done, total, what);
+  };
+}
+
+// Returns the ids of the tests that were left out.
+std::set<std::string> build_and_run(const Course& course, const Request& request,
+                                    std::deque<Program> programs, FileStates& files, RunResult& run,
+                                    const Progress& progress) {
+  Hangs hangs;
+  std::set<std::string> left_out;
+  while (!programs.empty()) {
+    const auto build_start = Clock::now();
+    std::deque<Program> later =
+        build_round(course, request, programs, files, with_failure_of(run, progress));
+    run.build_ms += ms_since(build_start);
+    const auto run_start = Clock::now();
+    if (request.is_preview)
+      left_out.merge(run_until_failure(course, request, programs, hangs, progress));
+    else
+      run_built(course, request, programs, hangs, progress);
+    run.run_ms += ms_since(run_start);
+    for (const Program& program : programs) attach_warnings(course, program);
+    programs = std::move(later);
+    std::set<std::string> waiting = left_out;
+    for (const WantedTest& wanted : wanted_by(programs)) waiting.insert(wanted.test->id);
+    if (request.stops_early && tells_what_to_do(run, waiting)) return waiting;
+  }
+  return left_out;
 }
 
 void finish(const Course& course, RunResult& run) {
@@ -252,16 +244,17 @@ RunResult judge(const Course& course, const Request& request, const Progress& pr
   FileStates files;
   const TaskStates states = task_states(course, request, files);
   const auto build_start = Clock::now();
-  const std::map<std::string, Code> codes = choose_base(course, request, run, files, progress);
+  Request of_base = request;  // an earlier task is judged whole, so that its outcome is kept
+  of_base.stops_early = false;
+  const std::map<std::string, Code> codes = choose_base(course, of_base, run, files, progress);
   refuse(course, request.tree, run);
-  std::deque<Program> programs = make_programs(course, request, run, codes);
-  const bool is_configured = build_all(course, request, programs, files, progress);
   run.build_ms = ms_since(build_start);
-  const auto run_start = Clock::now();
-  if (is_configured) run_all(course, request, programs, progress);
-  run.run_ms = ms_since(run_start);
+  const std::set<std::string> left_out = build_and_run(
+      course, request, make_programs(course, request, run, codes), files, run, progress);
+  for (LabResult& lab : run.labs)
+    for (TaskResult& task : lab.tasks)
+      std::erase_if(task.tests, [&](const TestResult& test) { return left_out.contains(test.id); });
   complete_step_commands(run);
-  for (const Program& program : programs) attach_warnings(course, program);
   const bool are_own = !request.tests.empty() && request.tests.front()->is_own();
   if (request.tree == Tree::labs && !are_own) {
     blame_redefinitions(course, run);

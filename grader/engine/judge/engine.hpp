@@ -8,6 +8,10 @@
 //                                        arguments and writing its report
 //   build_ahead(course, request)         builds the learner's programs, and runs none
 //
+// For a learner who waits at the terminal, the tests are built and run in rounds, the cheapest
+// first. No compiler runs beside a test. Judge mode has one round. With Request::stops_early or
+// is_preview, the result lacks the tests that a failure has made needless.
+//
 // A fault of the grader is never blamed on the learner: it comes out as GRADER_ERROR.
 // Thread rule: one judge() at a time in a process; it uses threads of its own.
 #pragma once

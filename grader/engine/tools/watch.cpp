@@ -46,6 +46,16 @@ std::pair<int, int> size_of_terminal(int fd) {
 
 }  // namespace
 
+std::vector<fs::path> folders_to_watch(const Course& course,
+                                       const std::vector<const Test*>& tests) {
+  std::set<fs::path> folders;
+  for (const Lab& lab : course.labs) folders.insert(course.root / "labs" / lab.folder / "src");
+  for (const Test* test : tests)
+    folders.insert(course.root / "labs" / course.lab_of(course.task_of(*test)).folder / "tests" /
+                   test->task);
+  return {folders.begin(), folders.end()};
+}
+
 FileWatch::FileWatch(std::vector<fs::path> folders, bool wants_polling)
     : folders_(std::move(folders)) {
   if (!wants_polling) notices_ = os::Notices(folders_);

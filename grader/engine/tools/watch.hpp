@@ -16,6 +16,7 @@
 // Thread rule: one thread at a time.
 #pragma once
 
+#include <grader/course/manifest.hpp>
 #include <grader/engine/os/os_notice.hpp>
 
 #include <chrono>
@@ -40,6 +41,10 @@ struct WatchEvent {
 // at most this many of any other event, such as presses of one key.
 inline constexpr int equal_events_max = 16;
 void enqueue(std::deque<WatchEvent>& queue, const WatchEvent& event);
+
+// The learner's sources of all labs, and the folders of these tests.
+std::vector<std::filesystem::path> folders_to_watch(const Course& course,
+                                                    const std::vector<const Test*>& tests);
 
 class FileWatch {
  public:

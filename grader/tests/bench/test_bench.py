@@ -38,8 +38,8 @@ def test_the_waits_of_a_task_that_uses_another(grade, tmp_path):
 
 
 @pytest.mark.full
-def test_the_waits_of_a_core_task_include_three_saves_in_watch(grade, tmp_path):
+def test_the_waits_of_a_core_task_include_four_saves_in_watch(grade, tmp_path):
     objects = measure(grade, tmp_path / "waits.json", "waits", "1a")
     assert {each["error"] for each in objects if "error" in each} == {None}
     [watch] = [each for each in objects if "typo_s" in each]
-    assert min(watch["wrong_edit_s"], watch["typo_s"], watch["next_failure_s"]) > 0
+    assert min(watch["wrong_edit_s"], watch["typo_s"], watch["next_failure_s"], watch["next_stub_s"]) > 0

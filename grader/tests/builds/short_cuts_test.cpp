@@ -27,7 +27,7 @@ TEST_CASE("A preview keeps one test of a file, at its line, whatever the others 
       "TEST_CASE(\"1a.01 One\", \"[1a.01]\") {\n  say(\"}\", '{', R\"(\n})\");  // }\n}\n"
       "TEST_CASE(\"1a.02 Two\",\n  \"[1a.02]\") { two(); }\n"
       "TEST_CASE(\"1a.021 Three\", \"[1a.021]\") { three(); }\n";
-  const std::vector<std::string> lines = lines_of(with_one_test(text, "1a.02"));
+  const std::vector<std::string> lines = lines_of(with_only_tests(text, {"1a.02"}));
   CHECK(lines == std::vector<std::string>{"namespace {", "inline int helper() { return 1; }", "}",
                                           "", "", "", "", "TEST_CASE(\"1a.02 Two\",",
                                           "  \"[1a.02]\") { two(); }", ""});
@@ -70,7 +70,8 @@ TEST_CASE("A header that is cut off anywhere is read without harm") {
   for (std::size_t size = 0; size <= text.size(); ++size) {
     const std::string part = text.substr(0, size);
     split_header(part, "/src/rules.hpp");
-    CHECK(std::ranges::count(with_one_test(part, "1a.01"), '\n') == std::ranges::count(part, '\n'));
+    CHECK(std::ranges::count(with_only_tests(part, {"1a.01"}), '\n') ==
+          std::ranges::count(part, '\n'));
   }
 }
 

@@ -6,30 +6,14 @@
 """
 
 import re
-import sqlite3
 
 import pytest
 from course_files import BOX, ROOT, TASKS, TESTS, append, edit, results_of, slip, solve
-from watching import PREVIEW, Watching, until
+from watching import PREVIEW, SLOW_TO_COMPILE, Watching, compiled_units, recorded, until
 
 COMPARED = ["1a", "1b", "2b", "2c", "3b", "4c", "4e", "5c"]
 # Tasks whose first header contains only functions, like that of 3a. A preview can compile such a header separately.
 SPLIT = ["3b", "4c", "4d"]
-# GCC takes minutes to compile this code.
-SLOW_TO_COMPILE = """
-constexpr long count_up(long to) { long sum = 0; for (long i = 0; i < to; ++i) sum += i; return sum; }
-template <long N> struct Slow { static_assert(count_up(200'000 + N) > 0); };
-""" + "".join(f"template struct Slow<{number}>;\n" for number in range(2000))
-
-
-def compiled_units(course):
-    log = course / "build/plain/store/times.log"
-    return log.read_text().splitlines() if log.exists() else []
-
-
-def recorded(course):
-    with sqlite3.connect(course / ".grader/progress.sqlite3") as progress:
-        return "\n".join(progress.iterdump())
 
 
 def verdict_on(screen):
@@ -114,8 +98,6 @@ def test_after_a_preview_that_passes_comes_the_next_failure(course):
         watch.await_idle()
         right = (ROOT / "solutions" / BOX).read_text()
         box.write_text(right.replace("return Box(raw);", "throw raw;"))
-        assert watch.screen().startswith("1a.01 passes.")
-        assert watch.screen().startswith("1a.02 passes.")
         assert re.match(rf"(?s)FAIL 1a.11 WRONG.*Passing now: 1a.01 1a.02\n{PREVIEW}", watch.screen())
         assert re.match(r"(?s)FAIL 1a.11 WRONG.*2 of 3 tests pass", watch.screen())
 
@@ -124,7 +106,6 @@ def test_the_start_goes_on_to_the_first_failure_too(course):
     slip(course, "1a", "box.hpp", r"return Box\(raw\);", "throw raw;")
     with Watching(course, "1a.01", "1a.02", "1a.11") as watch:
         assert watch.screen().startswith("1a.01 passes.")
-        assert watch.screen().startswith("1a.02 passes.")
         assert re.match(rf"(?s)FAIL 1a.11 WRONG.*{PREVIEW}", watch.screen())
 
 

@@ -9,6 +9,7 @@ import pty
 import re
 import select
 import signal
+import sqlite3
 import struct
 import subprocess
 import termios
@@ -22,6 +23,21 @@ CLEAR = "\033[H\033[2J"
 KEYS = "q quit\r\n"
 PREVIEW = "This is a preview"
 PATIENCE_S = 900
+# GCC takes minutes to compile this code.
+SLOW_TO_COMPILE = """
+constexpr long count_up(long to) { long sum = 0; for (long i = 0; i < to; ++i) sum += i; return sum; }
+template <long N> struct Slow { static_assert(count_up(200'000 + N) > 0); };
+""" + "".join(f"template struct Slow<{number}>;\n" for number in range(2000))
+
+
+def compiled_units(course):
+    log = course / "build/plain/store/times.log"
+    return log.read_text().splitlines() if log.exists() else []
+
+
+def recorded(course):
+    with sqlite3.connect(course / ".grader/progress.sqlite3") as progress:
+        return "\n".join(progress.iterdump())
 
 
 def until(condition):
@@ -55,12 +71,15 @@ class Watching:
     def press(self, keys):
         os.write(self.terminal, keys.encode())
 
+    def await_text(self, text):
+        while text.encode() not in self.unread:
+            if not select.select([self.terminal], [], [], PATIENCE_S)[0]:
+                pytest.fail(f"no {text!r} after:\n{self.unread.decode()}")
+            self.unread += os.read(self.terminal, 65536)
+
     def screen(self):
         """The next complete screen. A screen ends with the line that lists the keys."""
-        while KEYS.encode() not in self.unread:
-            if not select.select([self.terminal], [], [], PATIENCE_S)[0]:
-                pytest.fail(f"no further screen after:\n{self.unread.decode()}")
-            self.unread += os.read(self.terminal, 65536)
+        self.await_text(KEYS)
         printed, self.unread = self.unread.split(KEYS.encode(), 1)
         return printed.decode().split(CLEAR)[-1].replace("\r", "")
 

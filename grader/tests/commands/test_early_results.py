@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright The Patina Authors
+
+"""A result is shown as soon as it is known, and no command waits in silence. No test asserts how long anything takes.
+"""
+
+import fcntl
+import re
+
+import pytest
+from course_files import BOX, ROOT, append, edit, results_of, solve
+from page_steps import files_after
+from watching import PREVIEW, SLOW_TO_COMPILE, Watching, compiled_units, recorded, until
+
+
+@pytest.fixture
+def dear_test(course):
+    """Makes the file of 1a.01 need a large given source, which defines 1a.01's helper. Yields that source."""
+    lab = course / "labs/01-ownership"
+    test, header, source = lab / "tests/1a/box_value.cpp", lab / "include/patina/dear.hpp", lab / "given/dear/dear.cpp"
+    text = test.read_text()
+    header.write_text("#pragma once\n")
+    source.parent.mkdir(parents=True)
+    source.write_text(f"#include <patina/dear.hpp>\n// {len(compiled_units(course))}\n" + "// Large.\n" * 30_000)
+    edit(test, "^#include <patina/box.hpp>", r"\g<0>\n#include <patina/dear.hpp>")
+    yield source
+    test.write_text(text)
+    header.unlink()
+    source.unlink()
+    source.parent.rmdir()
+    source.parent.parent.rmdir()
+
+
+def break_from_raw(course):
+    solve(course, "1a")
+    edit(course / "labs" / BOX, r"return Box\(raw\);", "throw raw;")
+
+
+def test_the_save_that_ends_a_step_shows_the_next_stub_in_one_preview(course):
+    def write_steps(count):
+        for name, text in files_after("1h", count).items():
+            (course / "labs/01-ownership" / name).write_text(text)
+
+    with Watching(course, "1h") as watch:
+        watch.whole_screen()
+        write_steps(1)
+        preview, whole = watch.screen(), watch.screen()
+    assert PREVIEW in preview and PREVIEW not in whole and "Passing now: 1h.01 1h.02" in preview
+    assert preview.split("\n\n")[:2] == whole.split("\n\n")[:2] and "1h.01" not in whole
+
+
+def test_watch_shows_a_cheap_failure_before_it_builds_what_is_dear(course, dear_test):
+    break_from_raw(course)
+    append(dear_test, SLOW_TO_COMPILE)
+    with Watching(course, "1a.14", "1a.18", "1a.11") as watch:
+        assert re.match(rf"(?s)FAIL 1a.11 WRONG.*{PREVIEW}", watch.screen_with("FAIL"))
+    assert "1a.11" not in recorded(course)
+
+
+def test_rounds_give_the_verdicts_of_a_single_build(course, grade, dear_test):
+    break_from_raw(course)
+    before = len(compiled_units(course))
+    printed = grade("run", "1a.01", "1a.11", "1a.14", "--list", course=course, status=1).stdout
+    units = compiled_units(course)[before:]
+    assert "box_moves.cpp" in units[-3] and "dear.cpp" in units[-2] + units[-1]
+    results = results_of(grade("run", "1a.01", "1a.11", "1a.14", "--format", "json", course=course, status=1))
+    assert {test["id"]: test["verdict"] for test in results} == {"1a.01": "PASS", "1a.11": "WRONG", "1a.14": "PASS"}
+    assert "FAIL 1a.11 WRONG" in printed and len(re.findall(r"\bPASS\b", printed)) == 2
+
+
+@pytest.mark.full
+def test_next_finds_a_small_failure_of_lab_05_without_building_a_cluster(course, grade):
+    solve(course, "5i")
+    edit(course / "labs/05-cluster/src/patina/cluster/zones.hpp", r"^inline .* is_worth_moving\([^{]*\{", r"\g<0> throw 1;")
+    before = len(compiled_units(course))
+    assert "FAIL 5i." in grade("next", "5i", course=course, status=1).stdout
+    assert not re.search("fleet|whole.cpp", "".join(compiled_units(course)[before:]))
+
+
+def test_watch_lets_a_second_terminal_build_first(course, grade):
+    solve(course, "1a")
+    append(course / "labs/01-ownership/src/patina/cell.hpp", SLOW_TO_COMPILE)
+    with Watching(course, "1c.01") as watch:
+        stopped = until(watch.compilers)
+        grade("run", "1a.01", course=course, timeout=120)
+        assert not stopped & set(watch.processes())
+        until(watch.compilers)
+
+
+def test_a_command_says_that_it_waits_for_the_build_folder(course):
+    (course / "build/plain").mkdir(parents=True, exist_ok=True)
+    with (course / "build/plain/grader.lock").open("a") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        with Watching(course, "1a.01") as watch:
+            watch.await_text("Waiting for another ./grade")
+            fcntl.flock(lock, fcntl.LOCK_UN)
+            assert watch.screen().startswith("1a.01 ")
+
+
+@pytest.mark.full
+def test_n_goes_on_to_the_bonus_of_an_evening(grade, scratch):
+    evening = scratch("watched-evening") / "evening"
+    grade("handout", evening, "--through", "01", "--workshop", "01")
+    (evening / "labs" / BOX).write_text((ROOT / "solutions" / BOX).read_text())
+    with Watching(evening) as watch:
+        assert "Press n to go on with a bonus" in watch.whole_screen()
+        watch.press("n")
+        assert re.match(r"(?s)todo 1b\.\d+.*Bonus: 0 of", watch.whole_screen())
