@@ -41,7 +41,7 @@ void PreviewPlan::note(const RunResult& run) {
   for (const TestResult* test : tests_of(run)) {
     if (test->verdict == Verdict::build || test->verdict == Verdict::grader_error) continue;
     Latest& latest = latest_[test->id];
-    if (test->verdict == Verdict::pass && is_red(latest.verdict)) mended_rules_.insert(latest.rule);
+    if (test->verdict == Verdict::pass && is_red(latest.verdict)) fixed_rules_.insert(latest.rule);
     latest = {test->verdict, test->broken_rule.empty() ? test->rule : test->broken_rule};
     if (test->stub_line == 0) continue;
     const std::vector<std::string> lines = bare_lines_of(course_.root / test->stub_file);
@@ -101,12 +101,12 @@ PreviewPlan::Tests PreviewPlan::rest_of_step(const Tests& open, bool are_stubs_g
   return tests;
 }
 
-// A test that broke a rule which the save has mended probably passes now. It is joined by the first
+// A test that broke a rule which the save has fixed probably passes now. It is joined by the first
 // test that had another cause.
 PreviewPlan::Tests PreviewPlan::next_failures(const Tests& open,
-                                              const std::set<std::string>& mended_rules) const {
+                                              const std::set<std::string>& fixed_rules) const {
   const auto other = std::ranges::find_if(open, [&](const Test* test) {
-    return !is_failing(*test) || !mended_rules.contains(latest_.at(test->id).rule);
+    return !is_failing(*test) || !fixed_rules.contains(latest_.at(test->id).rule);
   });
   if (other == open.begin() || other == open.end() || (*other)->flavour != open.front()->flavour)
     return {open.front()};
@@ -114,7 +114,7 @@ PreviewPlan::Tests PreviewPlan::next_failures(const Tests& open,
 }
 
 PreviewPlan::Tests PreviewPlan::first(const Tests& watched, const Test& shown) {
-  mended_rules_.clear();
+  fixed_rules_.clear();
   effort_left_ = further_effort_max;
   const Tests open = still_open(watched);
   if (open.empty() || open.front() != &shown || !has_lost_its_stub(shown)) return {&shown};
@@ -125,7 +125,7 @@ PreviewPlan::Tests PreviewPlan::next(const Tests& watched) {
   const Tests open = still_open(watched);
   if (open.empty() || effort_left_ <= 0) return {};
   Tests tests =
-      is_failing(*open.front()) ? next_failures(open, mended_rules_) : rest_of_step(open, false);
+      is_failing(*open.front()) ? next_failures(open, fixed_rules_) : rest_of_step(open, false);
   effort_left_ -= tests.size() > 2 ? 2 : 1;
   return tests;
 }

@@ -52,12 +52,12 @@ class PreviewPlan {
   bool has_lost_its_stub(const Test& test) const;
   bool still_has_its_stub(const Test& test) const;
   Tests rest_of_step(const Tests& open, bool are_stubs_gone);
-  Tests next_failures(const Tests& open, const std::set<std::string>& mended_rules) const;
+  Tests next_failures(const Tests& open, const std::set<std::string>& fixed_rules) const;
 
   const Course& course_;
   std::map<std::string, Latest> latest_;    // by the test's id
   std::map<std::string, PageSteps> steps_;  // by the task's id
-  std::set<std::string> mended_rules_;      // of the tests that the last save turned green
+  std::set<std::string> fixed_rules_;       // of the tests that the last save turned green
   int effort_left_ = 0;
 };
 

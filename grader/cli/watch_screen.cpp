@@ -36,7 +36,7 @@ const TestResult* open_test_of(const RunResult& run, const std::string& id) {
 }
 
 // The most direct failure, unless the first test that doesn't pass only hit a stub.
-const TestResult* first_to_mend(const RunResult& run) {
+const TestResult* first_to_fix(const RunResult& run) {
   const TestResult* const first = open_tests(run).front();
   return is_red(first->verdict) ? most_direct_failure(run) : first;
 }
@@ -122,7 +122,7 @@ const TestResult* WatchScreen::test_to_show(const RunResult& run) const {
   const auto was_open = [&](const TestResult* test) { return open_test_of(run_, test->id); };
   if (same != nullptr && same->verdict == Verdict::wrong && std::ranges::all_of(open, was_open))
     return same;
-  return evening_ != nullptr ? open.front() : first_to_mend(run);
+  return evening_ != nullptr ? open.front() : first_to_fix(run);
 }
 
 void WatchScreen::show_checking() {
@@ -134,7 +134,7 @@ void WatchScreen::show_checking() {
 
 void WatchScreen::show_preview(RunResult run) {
   const auto open = open_tests(run);
-  const TestResult& shown = open.empty() ? *tests_of(run).back() : *first_to_mend(run);
+  const TestResult& shown = open.empty() ? *tests_of(run).back() : *first_to_fix(run);
   if (shown.verdict == Verdict::skipped || shown.verdict == Verdict::grader_error) return;
   on_screen_ = course_.test(shown.id);
   for (const TestResult* test : tests_of(run))

@@ -18,7 +18,6 @@ namespace grader {
 namespace {
 
 constexpr std::chrono::seconds time_to_write{10};
-constexpr int walked_steps = 2;
 
 using Stubs = std::set<std::string>;  // each is the text of the line that calls not_implemented
 
@@ -136,16 +135,21 @@ std::optional<double> time_next_stub(const Course& course, const Task& task,
   WatchedTerminal terminal(grader, copy.root(), task.id);
   std::optional<ShownStub> shown = writer.await_stub(terminal, false);
   std::optional<std::pair<Stubs, Stubs>> timed;
-  for (int walked = 0; walked < walked_steps && shown; ++walked) {
+  const std::vector<const Test*> tests = course.tests_of(task);
+  const auto place = [&] { return std::ranges::find(tests, shown->test, &Test::id); };
+  std::ptrdiff_t gained_max = 0;
+  while (shown && steps.of_test.at(shown->test) != steps.last) {
     const Stubs before = written;
+    const auto first = place();
     const int step = steps.of_test.at(shown->test);
-    if (step == steps.last) break;
     while (shown && steps.of_test.at(shown->test) <= step) {
       if (!written.insert(shown->stub).second) return std::nullopt;
       writer.save(written);
       shown = writer.await_stub(terminal, true);
     }
-    if (shown) timed = {before, written};
+    if (!shown || place() - first <= gained_max) continue;
+    gained_max = place() - first;
+    timed = {before, written};
   }
   return timed ? time_step(writer, terminal, timed->first, timed->second) : std::nullopt;
 }

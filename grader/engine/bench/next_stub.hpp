@@ -6,8 +6,9 @@
 //
 // Interface: time_next_stub(course, task, copy, grader) simulates a learner who begins with the
 // starter and the reference's helpers, and writes each function whose stub `watch` shows. That
-// finds the functions of the page's first two steps. The last of these steps that leaves a stub is
-// then taken back. Ten seconds after the whole task has been judged, one save writes it again.
+// finds the functions of each step. Of the steps that end at a further stub, the one with the most
+// tests is then taken back. Ten seconds after the whole task has been judged, one save writes it
+// again.
 //
 // Invariants: a preview counts only if the run of the whole task then shows the same stub. The
 // task's files are left unfinished, so the caller must rewrite them.

@@ -10,9 +10,9 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-// Compiling this many bytes of given code takes some seconds. Tests are built apart only to save
-// more than that, since a build of few units leaves processors idle.
-constexpr std::size_t postponed_bytes_min = 60'000;
+// A given source takes about two seconds to compile. Work is postponed only if it is at least this
+// many sources, since a small build leaves processors idle, and compiles some files twice.
+constexpr std::size_t postponed_sources_min = 5;
 
 }  // namespace
 
@@ -44,6 +44,7 @@ void Drafter::find_files(const std::vector<WantedTest>& tests) {
 std::list<Draft> Drafter::draft(const std::vector<WantedTest>& tests) {
   find_files(tests);
   wanted_.clear();
+  is_urgent_ = false;
   std::list<Draft> drafts;
   const bool is_one_task = tests.front().test->task == tests.back().test->task;
   std::map<std::string, std::pair<Draft*, WantedTest>> by_name;
@@ -83,44 +84,49 @@ std::list<Draft> Drafter::draft(const std::vector<WantedTest>& tests) {
         draft->helpers.push_back(beside);
     }
   }
-  if (options_.is_preview) {
-    // Two files compile sooner side by side. More files gain from sharing their templates.
-    if (wanted_.size() == 2) joining_.alone.insert(wanted_.begin(), wanted_.end());
-    return drafts;
-  }
-  for (auto& [name, entry] : by_name) widen_to_what_is_built(*entry.first, entry.second);
+  // In a preview, two files compile sooner side by side. More files gain from sharing templates.
+  if (options_.is_preview && wanted_.size() == 2)
+    joining_.alone.insert(wanted_.begin(), wanted_.end());
+  if (!options_.is_preview)
+    for (auto& [name, entry] : by_name) widen_to_what_is_built(*entry.first, entry.second);
+  is_urgent_ = options_.is_preview || (options_.takes_cheapest && drafts.size() == 1);
   return drafts;
 }
 
-// For each file of these tests, the bytes of the given sources that it needs and the store lacks.
-std::map<const SourceFile*, std::size_t> Drafter::missing_bytes(
+SourceList Drafter::missing_given(const std::vector<Unit>& units) const {
+  SourceList missing;
+  for (const Unit& unit : units)
+    if (unit.kind == UnitKind::given && !store_.has(unit))
+      missing.insert(missing.end(), unit.files.begin(), unit.files.end());
+  return missing;
+}
+
+// For each file of these tests, the number of given sources that it needs and the store lacks.
+std::map<const SourceFile*, std::size_t> Drafter::missing_counts(
     const std::vector<WantedTest>& tests) {
-  std::map<const SourceFile*, std::size_t> bytes;
+  std::map<const SourceFile*, std::size_t> counts;
   for (Draft& program : draft(tests)) {
     plan(program);
-    std::set<const SourceFile*> missing;
-    for (const Unit& unit : program.units)
-      if (unit.kind == UnitKind::given && !store_.has(unit))
-        missing.insert(unit.files.begin(), unit.files.end());
+    const SourceList missing = missing_given(program.units);
+    if (missing.empty()) continue;
     for (const SourceFile* file : program.files) {
-      if (missing.empty()) break;
       SourceList own = program.helpers;
       own.push_back(file);
       for (const SourceFile* source : program.planner->given_for(program.flavour, own))
-        if (missing.contains(source)) bytes[file] += source->text.size();
+        if (is_listed(missing, source)) ++counts[file];
     }
   }
-  return bytes;
+  return counts;
 }
 
 std::vector<WantedTest> Drafter::cheapest(const std::vector<WantedTest>& tests) {
   std::vector<WantedTest> open = tests;
   std::erase_if(open, [](const WantedTest& wanted) { return wanted.test->is_hidden; });
   if (open.size() < 2) return tests;
-  auto bytes = missing_bytes(open);
-  const auto cost = [&](const WantedTest& wanted) { return bytes[file_of(*wanted.test)]; };
-  const std::size_t cost_max = 2 * cost(std::ranges::min(open, {}, cost)) + postponed_bytes_min;
-  const auto is_dear = [&](const WantedTest& wanted) { return cost(wanted) > cost_max; };
+  auto counts = missing_counts(open);
+  const auto cost = [&](const WantedTest& wanted) { return counts[file_of(*wanted.test)]; };
+  const std::size_t dear_min = cost(std::ranges::min(open, {}, cost)) + postponed_sources_min;
+  const auto is_dear = [&](const WantedTest& wanted) { return cost(wanted) >= dear_min; };
   return std::erase_if(open, is_dear) > 0 ? open : tests;
 }
 
@@ -163,6 +169,14 @@ void Drafter::plan(Draft& draft) {
   files.insert(files.end(), draft.helpers.begin(), draft.helpers.end());
   joining_.alone.insert(draft.helpers.begin(), draft.helpers.end());
   draft.units = draft.planner->plan(draft.flavour, files, joining_);
+  const std::size_t missing = is_urgent_ ? missing_given(draft.units).size() : 0;
+  if (missing < postponed_sources_min) return;
+  // The extras let programs share units, but must not hold up the first result.
+  Joining lean = joining_;
+  lean.has_extras = false;
+  std::vector<Unit> units = draft.planner->plan(draft.flavour, files, lean);
+  const std::size_t saved = missing - std::min(missing, missing_given(units).size());
+  if (saved >= std::max(postponed_sources_min, missing / 3)) draft.units = std::move(units);
 }
 
 void Drafter::join_less(const Unit& unit) {

@@ -58,7 +58,8 @@ class Drafter {
   bool is_wanted(const SourceFile* file) const { return wanted_.contains(file); }
 
  private:
-  std::map<const SourceFile*, std::size_t> missing_bytes(const std::vector<WantedTest>& tests);
+  SourceList missing_given(const std::vector<Unit>& units) const;
+  std::map<const SourceFile*, std::size_t> missing_counts(const std::vector<WantedTest>& tests);
   void find_files(const std::vector<WantedTest>& tests);
   UnitPlanner& planner_for(const Lab& lab, const Task* task, Code code);
   void widen_to_what_is_built(Draft& draft, const WantedTest& first);
@@ -73,6 +74,7 @@ class Drafter {
   // The files of the requested tests. A draft may contain more files if they are already compiled.
   std::set<const SourceFile*> wanted_;
   Joining joining_;
+  bool is_urgent_ = false;  // a learner waits for one program, and others can be built later
 };
 
 }  // namespace grader

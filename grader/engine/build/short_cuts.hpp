@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Generates reduced source files for a preview, the quick run of a few tests after a save. The preview
-// compiles them in place of the real files, so that the compiler has fewer functions to generate
-// (docs/decisions/0083-a-preview-comes-first.md).
+// Generates reduced source files for a preview, the quick run of a few tests after a save. The
+// preview compiles them in place of the real files, so that the compiler has fewer functions to
+// generate (docs/decisions/0083-a-preview-comes-first.md).
 //
 // Interface:
 //   with_only_tests(text, ids)     a test file without its other TEST_CASEs

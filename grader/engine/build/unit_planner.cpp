@@ -279,8 +279,8 @@ std::vector<Unit> UnitPlanner::plan(Flavour flavour, const SourceList& tests,
   for (SourceList& files : join(UnitKind::tests, flavour, tests, joining))
     units.push_back(unit_of(UnitKind::tests, flavour, std::move(files)));
   SourceList given = shared_given_for(flavour, tests);
-  if (std::any_of(given.begin(), given.end(),
-                  [&](auto* one) { return joining.broken.contains(one); }))
+  const auto is_broken = [&](const SourceFile* one) { return joining.broken.contains(one); };
+  if (!joining.has_extras || std::ranges::any_of(given, is_broken))
     given = given_for(flavour, tests);
   for (SourceList& files : join(UnitKind::given, flavour, given, joining))
     units.push_back(unit_of(UnitKind::given, flavour, std::move(files)));

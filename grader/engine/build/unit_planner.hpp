@@ -41,6 +41,7 @@ struct Joining {
   std::set<const SourceFile*> alone;
   // These files failed even when compiled alone. Programs that do not need them leave them out.
   std::set<const SourceFile*> broken;
+  bool has_extras = true;  // also given sources that only the task's other tests need
 };
 
 class UnitPlanner {

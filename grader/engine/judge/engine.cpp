@@ -166,10 +166,8 @@ bool tells_what_to_do(const RunResult& run, const std::set<std::string>& waiting
   bool is_after_gap = false;
   for (const TestResult* test : open_tests(run)) {
     if (test->visibility == Visibility::hidden) continue;
-    if (waiting.contains(test->id))
-      is_after_gap = true;
-    else if (is_red(test->verdict) || !is_after_gap)
-      return true;
+    if (!waiting.contains(test->id)) return is_red(test->verdict) || !is_after_gap;
+    is_after_gap = true;
   }
   return false;
 }

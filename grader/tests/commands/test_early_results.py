@@ -6,6 +6,8 @@
 
 import fcntl
 import re
+import shutil
+import time
 
 import pytest
 from course_files import BOX, ROOT, append, edit, results_of, solve
@@ -15,20 +17,19 @@ from watching import PREVIEW, SLOW_TO_COMPILE, Watching, compiled_units, recorde
 
 @pytest.fixture
 def dear_test(course):
-    """Makes the file of 1a.01 need a large given source, which defines 1a.01's helper. Yields that source."""
+    """Makes the test file box_value.cpp need six given sources that were never compiled. Yields one of them."""
     lab = course / "labs/01-ownership"
-    test, header, source = lab / "tests/1a/box_value.cpp", lab / "include/patina/dear.hpp", lab / "given/dear/dear.cpp"
+    test, header = lab / "tests/1a/box_value.cpp", lab / "include/patina/dear.hpp"
     text = test.read_text()
     header.write_text("#pragma once\n")
-    source.parent.mkdir(parents=True)
-    source.write_text(f"#include <patina/dear.hpp>\n// {len(compiled_units(course))}\n" + "// Large.\n" * 30_000)
+    (lab / "given/dear").mkdir(parents=True)
+    for number in range(6):
+        (lab / f"given/dear/{number}.cpp").write_text(f"#include <patina/dear.hpp>\n// {time.time_ns()}\n")
     edit(test, "^#include <patina/box.hpp>", r"\g<0>\n#include <patina/dear.hpp>")
-    yield source
+    yield lab / "given/dear/0.cpp"
     test.write_text(text)
     header.unlink()
-    source.unlink()
-    source.parent.rmdir()
-    source.parent.parent.rmdir()
+    shutil.rmtree(lab / "given")
 
 
 def break_from_raw(course):
@@ -61,8 +62,7 @@ def test_rounds_give_the_verdicts_of_a_single_build(course, grade, dear_test):
     break_from_raw(course)
     before = len(compiled_units(course))
     printed = grade("run", "1a.01", "1a.11", "1a.14", "--list", course=course, status=1).stdout
-    units = compiled_units(course)[before:]
-    assert "box_moves.cpp" in units[-3] and "dear.cpp" in units[-2] + units[-1]
+    assert any(unit.split()[2:] == ["1a/box_value.cpp"] for unit in compiled_units(course)[before:])
     results = results_of(grade("run", "1a.01", "1a.11", "1a.14", "--format", "json", course=course, status=1))
     assert {test["id"]: test["verdict"] for test in results} == {"1a.01": "PASS", "1a.11": "WRONG", "1a.14": "PASS"}
     assert "FAIL 1a.11 WRONG" in printed and len(re.findall(r"\bPASS\b", printed)) == 2
@@ -71,7 +71,8 @@ def test_rounds_give_the_verdicts_of_a_single_build(course, grade, dear_test):
 @pytest.mark.full
 def test_next_finds_a_small_failure_of_lab_05_without_building_a_cluster(course, grade):
     solve(course, "5i")
-    edit(course / "labs/05-cluster/src/patina/cluster/zones.hpp", r"^inline .* is_worth_moving\([^{]*\{", r"\g<0> throw 1;")
+    zones = course / "labs/05-cluster/src/patina/cluster/zones.hpp"
+    edit(zones, r"^inline .* is_worth_moving\([^{]*\{", r"\g<0> throw 1;")
     before = len(compiled_units(course))
     assert "FAIL 5i." in grade("next", "5i", course=course, status=1).stdout
     assert not re.search("fleet|whole.cpp", "".join(compiled_units(course)[before:]))
