@@ -89,7 +89,8 @@ std::list<Draft> Drafter::draft(const std::vector<WantedTest>& tests) {
     joining_.alone.insert(wanted_.begin(), wanted_.end());
   if (!options_.is_preview)
     for (auto& [name, entry] : by_name) widen_to_what_is_built(*entry.first, entry.second);
-  is_urgent_ = options_.is_preview || (options_.takes_cheapest && drafts.size() == 1);
+  is_urgent_ =
+      options_.is_preview || has_postponed_ || (options_.takes_cheapest && drafts.size() == 1);
   return drafts;
 }
 
@@ -127,7 +128,8 @@ std::vector<WantedTest> Drafter::cheapest(const std::vector<WantedTest>& tests) 
   const auto cost = [&](const WantedTest& wanted) { return counts[file_of(*wanted.test)]; };
   const std::size_t dear_min = cost(std::ranges::min(open, {}, cost)) + postponed_sources_min;
   const auto is_dear = [&](const WantedTest& wanted) { return cost(wanted) >= dear_min; };
-  return std::erase_if(open, is_dear) > 0 ? open : tests;
+  has_postponed_ = std::erase_if(open, is_dear) > 0;
+  return has_postponed_ ? open : tests;
 }
 
 // If the objects for all test files of the lab or task are already cached, adds all those files to

@@ -74,7 +74,8 @@ class Drafter {
   // The files of the requested tests. A draft may contain more files if they are already compiled.
   std::set<const SourceFile*> wanted_;
   Joining joining_;
-  bool is_urgent_ = false;  // a learner waits for one program, and others can be built later
+  bool has_postponed_ = false;  // cheapest() has left tests out
+  bool is_urgent_ = false;      // a learner waits for these programs, and others can come later
 };
 
 }  // namespace grader

@@ -166,31 +166,27 @@ SourceList UnitPlanner::given_for(Flavour flavour, const SourceList& tests,
   return roots;
 }
 
-SourceList UnitPlanner::with_folders_of(const SourceList& extras, Flavour flavour,
-                                        const SourceList& tests) {
-  SourceList wanted;
-  for (SourceList needed = given_for(flavour, tests); needed.size() != wanted.size();) {
-    std::set<std::string> rooms;
-    for (const SourceFile* source : needed) rooms.insert(folder_of_source(*source));
-    wanted = needed;
-    for (const SourceFile* source : extras)
-      if (rooms.contains(folder_of_source(*source))) needed.push_back(source);
-    needed = given_for(flavour, tests, needed);
-  }
-  return wanted;
-}
-
 // Returns the given sources for `tests`, plus extras that let other programs reuse the same units.
 // A lab's build adds whole folders. A task's build adds the sources for the task's other tests.
-// If only some tests run, an extra is dropped if it would make each edit recompile more files, or
-// if it is in a folder that these tests do not need.
+// If only some tests run, an extra is dropped if it would make each edit recompile more files.
 SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& tests) {
-  if (toolchain(flavour).recipe.has_given) return {};
-  if (task_ == nullptr) return with_folders_of(given_, flavour, tests);
+  SourceList wanted;
+  if (toolchain(flavour).recipe.has_given) return wanted;
+  if (task_ == nullptr) {
+    for (SourceList needed = given_for(flavour, tests); needed.size() != wanted.size();) {
+      std::set<std::string> rooms;
+      for (const SourceFile* source : needed) rooms.insert(folder_of_source(*source));
+      wanted = needed;
+      for (const SourceFile* source : given_)
+        if (rooms.contains(folder_of_source(*source))) needed.push_back(source);
+      needed = given_for(flavour, tests, needed);
+    }
+    return wanted;
+  }
   SourceList all = tests;
   for (const bool is_hidden : {false, true})
     append_sources(all, files_in(test_folder(course_, *task_, is_hidden, flavour)));
-  SourceList wanted = given_for(flavour, all);
+  wanted = given_for(flavour, all);
   if (tests.size() >= files_in(folder_of_source(*tests.front())).size()) return wanted;
   const auto is_edited = [&](const SourceFile* source) { return sees_task(flavour, *source); };
   std::erase_if(wanted, is_edited);
@@ -199,7 +195,7 @@ SourceList UnitPlanner::shared_given_for(Flavour flavour, const SourceList& test
   };
   if (const auto needed = edited_with({}); edited_with(wanted) > needed)
     std::erase_if(wanted, [&](const SourceFile* source) { return edited_with({source}) > needed; });
-  return with_folders_of(wanted, flavour, tests);
+  return given_for(flavour, tests, wanted);
 }
 
 Unit UnitPlanner::unit_of(UnitKind kind, Flavour flavour, SourceList files) {

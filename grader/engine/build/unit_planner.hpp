@@ -65,8 +65,6 @@ class UnitPlanner {
 
  private:
   SourceList shared_given_for(Flavour flavour, const SourceList& tests);
-  // The given sources for `tests`, and those of `extras` that are in the same folders.
-  SourceList with_folders_of(const SourceList& extras, Flavour flavour, const SourceList& tests);
   void find_given();
   void find_edited();
   std::vector<std::string> data_files(Tree tree) const;

@@ -78,6 +78,17 @@ def test_next_finds_a_small_failure_of_lab_05_without_building_a_cluster(course,
     assert not re.search("fleet|whole.cpp", "".join(compiled_units(course)[before:]))
 
 
+def test_watch_looks_for_undefined_behaviour_after_a_broken_rule(course, run, monkeypatch):
+    monkeypatch.delenv("PATINA_RECHECK", raising=False)
+    solve(course, "1a")
+    run("patch", "-p2", "--no-backup-if-mismatch", "--input",
+        ROOT / "grader/mutants/01-ownership/1a-self-move-forgets-line.diff", cwd=course / "labs")
+    edit(course / "labs" / BOX, r"return Box\(new T", r"std::optional<int> none; *none = 1; \g<0>")
+    with Watching(course, "1a.27") as watch:
+        assert re.match(r"(?s)FAIL 1a.27 WRONG.*own.no-use-after-move", watch.whole_screen())
+        assert watch.screen().startswith("Undefined behaviour at ")
+
+
 def test_watch_lets_a_second_terminal_build_first(course, grade):
     solve(course, "1a")
     append(course / "labs/01-ownership/src/patina/cell.hpp", SLOW_TO_COMPILE)
