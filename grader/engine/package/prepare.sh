@@ -3,8 +3,8 @@
 # Copyright The Patina Authors
 
 # Sets up a course platform's machine, once, before the first submission: installs missing packages, builds the grader,
-# and judges the reference. A submission then compiles only the files that depend on it, and the teacher learns early if
-# the machine cannot judge.
+# and judges the reference and the starter. A submission then compiles only the files that depend on what its author has
+# changed, and the teacher learns early if the machine cannot judge.
 #
 #   prepare.sh LAB WHAT...     run as root, for example with 01-ownership 01. For an assignment, LAB is "."
 set -eu
@@ -23,10 +23,16 @@ for package in $(patina_missing debian advised); do
 done
 [ -z "$missing" ] || patina_install_by_apt || exit 75
 
-reference=solutions/$lab
-[ -d "$reference" ] || reference=labs/$lab  # a handout has only the starter, which must fail
-code=0
-sh ./grade run "$@" --mode container --submission "$reference" --out build/reference.txt || code=$?
-case $code:$reference in 0:solutions/* | 1:labs/*) exit 0 ;; esac
-cat build/reference.txt >&2 2>/dev/null || :
-patina_fail 70 "This machine does not judge the reference as it should. See above."
+expect() {  # arguments: the exit status, a submission, then what to judge
+  expected=$1 submission=$2
+  shift 2
+  code=0
+  sh ./grade run "$@" --mode container --submission "$submission" --out build/prepared.txt || code=$?
+  [ "$code" != "$expected" ] || return 0
+  cat build/prepared.txt >&2 2>/dev/null || :
+  patina_fail 70 "This machine does not judge $submission as it should. See above."
+}
+
+[ ! -d "solutions/$lab" ] || expect 0 "solutions/$lab" "$@"  # a handout has no reference
+# Most submissions leave some tasks untouched. The starter comes last, so that a full cache keeps its objects longest.
+expect 1 "labs/$lab" "$@"

@@ -83,7 +83,7 @@ def test_minutes_have_a_limit(grade, tmp_path, platform, limit):
 
 
 @pytest.mark.full
-def test_gradescope(machine, on_platform, unpack, check_points):
+def test_gradescope(root, machine, on_platform, unpack, check_points):
     top = machine / "autograder"
     shutil.copy(unpack("gradescope", top / "source") / "run_autograder", top)
     on_platform("/autograder", "bash /autograder/source/setup.sh", has_sandbox=True)
@@ -93,6 +93,10 @@ def test_gradescope(machine, on_platform, unpack, check_points):
         on_platform("/autograder", "/autograder/run_autograder", has_sandbox=True)
         return json.loads((top / "results/results.json").read_text())["score"]
 
+    compiled = top / "source/course/build/judge/build/plain/store/times.log"
+    prepared = compiled.read_text()
+    hand_in((root / "labs" / BOX).read_text())
+    assert compiled.read_text() == prepared, "an untouched task is compiled once, when the machine is set up"
     check_points(hand_in)
 
 
