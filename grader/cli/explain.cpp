@@ -94,7 +94,7 @@ void explain_task(const Course& course, const Task& task) {
   const Lab& lab = course.lab_of(task);
   fmt::print("{}\n",
              say("explain.task-" + task.kind(), task.id, translated(task.title), task.points));
-  for (const std::string& file : task.files)
+  for (const std::string& file : task.files_to_edit())
     fmt::print("  {}\n", say("explain.your-file", "labs/" + lab.folder + "/" + file));
   for (const std::string& used : task.uses) fmt::print("  {}\n", say("explain.uses", used));
   fmt::print("  {}\n", say("explain.chapter", task.chapter));
@@ -115,9 +115,10 @@ void print_progress(const Course& course, const Test& test) {
   LearnerProgress progress(course.root);
   const auto tests = progress.tests();
   const auto found = tests.find(test.id);
-  if (found != tests.end())
-    fmt::print("  {}\n",
-               say("explain.last", to_string(found->second.last), found->second.attempts));
+  if (found == tests.end()) return;
+  std::string verdict(to_string(found->second.last));
+  if (found->second.code == JudgedCode::other) verdict += " (" + say("standing.stale") + ")";
+  fmt::print("  {}\n", say("explain.last", verdict, found->second.attempts));
 }
 
 void explain_test(const Course& course, const Test& test) {
@@ -136,7 +137,7 @@ void explain_test(const Course& course, const Test& test) {
   print_rule(*course.rule(test.rule));
   fmt::print("  {}\n", say("explain.of-task", task.id, translated(task.title), test.weight,
                            weight_of(course, task)));
-  for (const std::string& file : task.files)
+  for (const std::string& file : task.files_to_edit())
     fmt::print("  {}\n",
                say("explain.your-file", "labs/" + course.lab_of(task).folder + "/" + file));
   const auto& modes = test.modes;

@@ -86,7 +86,7 @@ void print_next(const TaskStanding& next) {
   fmt::print("\n{}\n", say(next.is_begun() ? "standing.go-on" : "standing.next", task.id,
                            translated(task.title)));
   fmt::print("  {}\n", say("standing.read", task.chapter));
-  for (const std::string& file : task.files)
+  for (const std::string& file : task.files_to_edit())
     fmt::print("  {}\n", say("standing.edit", "labs/" + next.lab->folder + "/" + file));
   fmt::print("  {}\n", say("standing.command", task.id));
   fmt::print("  {}\n",

@@ -121,6 +121,7 @@ Task read_task(const Entry& entry) {
   task.chapter = entry.text("chapter");
   task.is_project = entry.optional_truth("is_project");
   task.also_tests = entry.optional_texts("also_tests");
+  task.given = entry.optional_texts("given");
   task.refuses = entry.optional_texts("refuses");
   return task;
 }
@@ -195,6 +196,12 @@ Course load_course(const std::filesystem::path& root) {
   if (course.labs.empty()) throw CourseError(say("course.no-labs", root.string()));
   validate(course);
   return course;
+}
+
+std::vector<std::string> Task::files_to_edit() const {
+  std::vector<std::string> to_edit = files;
+  for (const std::string& file : given) std::erase(to_edit, file);
+  return to_edit;
 }
 
 }  // namespace grader

@@ -85,7 +85,9 @@ struct Task {
   std::vector<std::string> refuses = {};  // rules of the gate that hold in this task alone
   std::vector<std::string> also_tests = {};  // later tasks whose files stay the learner's
   bool is_all_or_nothing = false;            // by a teacher's choice
+  std::vector<std::string> given = {};       // those of `files` in which there is nothing to write
 
+  std::vector<std::string> files_to_edit() const;
   std::string kind() const { return is_core ? "core" : is_project ? "project" : "stretch"; }
 };
 

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include <fstream>
-#include <set>
+#include <sstream>
 #include <string>
 
 namespace grader {
@@ -23,11 +23,20 @@ std::filesystem::path refused_file(const std::filesystem::path& root) {
   return outbox_file(root).parent_path() / "refused";
 }
 
-std::string post_run(const std::filesystem::path& root, const RunResult& run) {
-  std::set<std::string> path;
+std::string post_run(const std::filesystem::path& root, const RunResult& run,
+                     const std::function<VerdictsById()>& known) {
+  std::map<std::string, std::string> path;  // each test's verdict in the outbox
   std::ifstream earlier(outbox_file(root));
-  for (std::string line; std::getline(earlier, line);) path.insert(line.substr(0, line.find(' ')));
+  for (std::string line; std::getline(earlier, line);) {
+    std::string id;
+    std::istringstream words(line);
+    if (words >> id) words >> path[id];
+  }
+  if (path.empty()) return "";
   std::string lines;
+  for (const auto& [id, verdict] : known())
+    if (path.contains(id) && path.at(id) != to_string(verdict))
+      lines += id + " " + std::string(to_string(verdict)) + "\n";
   for (const LabResult& lab : run.labs)
     for (const TaskResult& task : lab.tasks)
       for (const TestResult& test : task.tests)

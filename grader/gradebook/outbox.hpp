@@ -8,9 +8,10 @@
 // Interface:
 //   outbox_file(root)     the file's path. The file exists iff this copy of the course has joined a
 //                         room
-//   post_run(root, run)   appends the run's verdicts, but only for tests that the outbox already
-//                         lists. Returns a notice for the guest if the room has refused this
-//                         folder, and otherwise ""
+//   post_run(root, run, known)   appends the run's verdicts, but only for tests that the outbox
+//                         already lists. `known` gives the earlier verdicts on the code that is
+//                         there now; they replace the outbox's verdicts on other code. Returns a
+//                         notice for the guest if the room has refused this folder; otherwise ""
 //   refused_file(root)    exists iff the room has refused this folder's token in the latest
 //                         delivery since the guest joined
 //   start_delivery(root)  starts a background process that sends the outbox to the room
@@ -22,13 +23,17 @@
 #include <grader/report/result.hpp>
 
 #include <filesystem>
+#include <functional>
+#include <map>
 #include <string>
 
 namespace grader {
 
 std::filesystem::path outbox_file(const std::filesystem::path& root);
 std::filesystem::path refused_file(const std::filesystem::path& root);
-std::string post_run(const std::filesystem::path& root, const RunResult& run);
+using VerdictsById = std::map<std::string, Verdict>;
+std::string post_run(const std::filesystem::path& root, const RunResult& run,
+                     const std::function<VerdictsById()>& known);
 void start_delivery(const std::filesystem::path& root);
 
 }  // namespace grader

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/gradebook/code_verdicts.hpp>
 #include <grader/gradebook/outbox.hpp>
 #include <grader/gradebook/progress.hpp>
 
@@ -31,12 +32,6 @@ constexpr const char* schema = R"sql(
   PRAGMA user_version = 1;
 )sql";
 
-// This table came after version 1. Older graders leave it alone, so the version stays.
-constexpr const char* judged_schema = R"sql(
-  CREATE TABLE IF NOT EXISTS judged(
-    test TEXT PRIMARY KEY, files TEXT NOT NULL, at_s INTEGER NOT NULL);
-)sql";
-
 // Passing is best; having tried is better than not having begun.
 int rank(Verdict verdict) {
   if (verdict == Verdict::pass) return 3;
@@ -46,10 +41,6 @@ int rank(Verdict verdict) {
 
 bool is_attempt(Verdict verdict) {
   return verdict != Verdict::build && verdict != Verdict::refused;
-}
-
-bool is_recorded(Verdict verdict) {
-  return verdict != Verdict::grader_error && verdict != Verdict::skipped;
 }
 
 // A file that is only read may have other tables than ours: then there is nothing to tell.
@@ -63,9 +54,16 @@ auto read_tolerantly(bool is_only_read, Read read) -> decltype(read()) {
   }
 }
 
+VerdictsById current_verdicts(LearnerProgress& progress) {
+  VerdictsById verdicts;
+  for (const auto& [id, test] : progress.tests())
+    if (test.code == JudgedCode::current) verdicts[id] = test.last;
+  return verdicts;
+}
+
 }  // namespace
 
-LearnerProgress::LearnerProgress(const std::filesystem::path& root) {
+LearnerProgress::LearnerProgress(const std::filesystem::path& root) : root_(root) {
   const auto file = root / ".grader/progress.sqlite3";
   try {
     std::filesystem::create_directories(file.parent_path());
@@ -86,7 +84,7 @@ void LearnerProgress::open(const std::filesystem::path& file) {
   database_->keep_rollback_journal();
   Transaction transaction(*database_);
   database_->run(schema);  // writes each time, and so fails here where nothing may be written
-  database_->run(judged_schema);
+  create_code_tables(*database_);
   transaction.commit();
 }
 
@@ -120,7 +118,7 @@ void LearnerProgress::record(const RunResult& run, std::int64_t now_s, const Fin
       is_open = is_open || !is_done;
       for (const TestResult& test : task.tests) record_test(test, run, now_s);
       if (const auto found = files.find(task.id); found != files.end())
-        record_files(task, found->second, now_s);
+        record_code_verdicts(*database_, root_, task, found->second);
     }
   }
   if (run.labs.size() == 1 && !task_of_run.empty()) visit(task_of_run, now_s);
@@ -157,26 +155,11 @@ void LearnerProgress::record_test(const TestResult& test, const RunResult& run,
       .step();
 }
 
-void LearnerProgress::record_files(const TaskResult& task, const std::string& files,
-                                   std::int64_t now_s) {
-  for (const TestResult& test : task.tests)
-    if (is_recorded(test.verdict))
-      database_->prepare("INSERT OR REPLACE INTO judged VALUES(?, ?, ?)")
-          .bind(1, test.id)
-          .bind(2, files)
-          .bind(3, now_s)
-          .step();
-}
-
 std::map<std::string, TestProgress> LearnerProgress::tests() {
   auto tests = verdicts();
   read_tolerantly(is_read_only_, [&] {
-    Statement rows = database_->prepare("SELECT test, files, at_s FROM judged");
-    while (rows.step()) {
-      const auto found = tests.find(rows.text(0));  // judged again since, by an older version?
-      if (found != tests.end() && found->second.at_s == rows.number(2))
-        found->second.files = rows.text(1);
-    }
+    add_older_passes(*database_, tests);
+    add_code_verdicts(*database_, root_, tests);
     return true;
   });
   return tests;
@@ -190,7 +173,7 @@ std::map<std::string, TestProgress> LearnerProgress::verdicts() {
       const auto last = verdict_of(rows.text(1));
       const auto best = verdict_of(rows.text(2));
       if (!last || !best) continue;  // a verdict that this version does not know
-      tests[rows.text(0)] = {*last, *best, static_cast<int>(rows.number(3)), rows.number(4), ""};
+      tests[rows.text(0)] = {*last, *best, static_cast<int>(rows.number(3)), rows.number(4)};
     }
     return tests;
   });
@@ -258,8 +241,8 @@ std::string record_run(const std::filesystem::path& root, const RunResult& run,
                        const Fingerprints& files) {
   if (run.tree != "labs") return "";
   try {
-    const std::string of_room = post_run(root, run);
     LearnerProgress progress(root);
+    const std::string of_room = post_run(root, run, [&] { return current_verdicts(progress); });
     progress.record(run, seconds_now(), files);
     return progress.notice().empty() ? of_room : progress.notice();
   } catch (const std::exception& error) {

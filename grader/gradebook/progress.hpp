@@ -5,10 +5,11 @@
 //
 // Interface:
 //   record_run(root, run, files)     keeps the verdicts of a run of the learner's tree, and which
-//                             text they are about (taken before the run); any other tree's run is
+//                             code they are about (taken before the run); any other tree's run is
 //                             ignored. Never throws: returns a sentence if it could not
 //   LearnerProgress(root)            opens the file, makes it if need be
-//     tests()                 by id: the last verdict, the best one, how many attempts
+//     tests()                 by id: the last verdict on the code that is there now; otherwise the
+//                             last one on other code; the best one; how many attempts
 //     hints_taken, take_hint  rungs of a task's hints, 0 to 3
 //     solutions_shown, record_solution
 //     last_task, visit        where the learner was last
@@ -34,12 +35,22 @@
 
 namespace grader {
 
+// Which code a verdict is about (course/starters/code_version.hpp). Up to 0.7.0, none was recorded.
+enum class JudgedCode : std::uint8_t { unknown, current, other };
+
+// What versions up to 0.7.0 recorded of a test that passed.
+struct OlderPass {
+  std::string files;  // the task's fingerprint_of(); empty if there is no such record
+  std::int64_t at_s = 0;
+};
+
 struct TestProgress {
   Verdict last = Verdict::not_implemented;
   Verdict best = Verdict::not_implemented;
   int attempts = 0;
   std::int64_t at_s = 0;  // when it was judged last
-  std::string files;      // on which text of the task's files (course/task_files); may be unknown
+  JudgedCode code = JudgedCode::unknown;  // of `last`
+  OlderPass older_pass = {};
 };
 
 class LearnerProgress {
@@ -66,8 +77,8 @@ class LearnerProgress {
   void open_what_is_there(const std::filesystem::path& file, const std::string& reason);
   std::map<std::string, TestProgress> verdicts();
   void record_test(const TestResult& test, const RunResult& run, std::int64_t now_s);
-  void record_files(const TaskResult& task, const std::string& files, std::int64_t now_s);
 
+  std::filesystem::path root_;
   bool is_read_only_ = false;
   std::string notice_;
   std::optional<Database> database_;

@@ -2,12 +2,14 @@
 // Copyright The Patina Authors
 
 #include <grader/course/parts.hpp>
+#include <grader/course/starters/code_version.hpp>
 #include <grader/course/starters/task_files.hpp>
 #include <grader/gradebook/standing.hpp>
 
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <limits>
 
 namespace grader {
 
@@ -19,31 +21,68 @@ bool counts(const Test& test, bool has_hidden) {
          std::find(test.modes.begin(), test.modes.end(), "none") != test.modes.end();
 }
 
-// Older graders recorded no text: for their verdicts only the files' times can tell.
-bool was_edited_after(const Course& course, const Lab& lab, const Task& task, std::int64_t at_s) {
-  for (const std::string& file : task.files) {
-    std::error_code error;
-    const auto edited =
-        std::filesystem::last_write_time(course.root / "labs" / lab.folder / file, error);
-    if (error) return true;  // it was removed
-    const auto since = std::chrono::file_clock::to_sys(edited).time_since_epoch();
-    if (std::chrono::floor<std::chrono::seconds>(since).count() > at_s) return true;
-  }
-  return false;
+// In seconds since 1970; later than any run if the file is gone.
+std::int64_t edited_at_s(const std::filesystem::path& file) {
+  std::error_code error;
+  const auto edited = std::filesystem::last_write_time(file, error);
+  if (error) return std::numeric_limits<std::int64_t>::max();
+  const auto since = std::chrono::file_clock::to_sys(edited).time_since_epoch();
+  return std::chrono::floor<std::chrono::seconds>(since).count();
 }
 
-bool is_stale(const Course& course, const Lab& lab, const Task& task,
-              const std::vector<const TestProgress*>& judged) {
-  const std::string files = fingerprint_of(course, task);
+// The first graders recorded no text: for their verdicts only the files' times can tell.
+bool was_edited_after(const Course& course, const Lab& lab, const Task& task, std::int64_t at_s) {
+  return std::ranges::any_of(task.files, [&](const std::string& file) {
+    return edited_at_s(course.root / "labs" / lab.folder / file) > at_s;
+  });
+}
+
+// When the learner last edited a file of the task's code that belongs to no task.
+std::int64_t helpers_edited_at_s(const Course& course, const Task& task) {
+  CodePaths helpers = code_paths(course, task);
+  for (const Lab& lab : course.labs)
+    for (const Task& any : lab.tasks)
+      for (const std::string& file : any.files) helpers.erase("labs/" + lab.folder + "/" + file);
   std::int64_t at_s = 0;
-  bool has_recorded_files = false;
-  for (const TestProgress* const test : judged) {
-    at_s = std::max(at_s, test->at_s);
-    if (test->files.empty()) continue;
-    has_recorded_files = true;
-    if (test->last == Verdict::pass && test->files != files) return true;
+  std::error_code absent;
+  for (const std::string& helper : helpers)
+    if (std::filesystem::is_regular_file(course.root / helper, absent))
+      at_s = std::max(at_s, edited_at_s(course.root / helper));
+  return at_s;
+}
+
+// Finds out which code the verdicts of versions up to 0.7.0 are about. These versions recorded the
+// text of the task's own files at most, so the times of the other files have to decide.
+void settle_older_verdicts(const Course& course, const Lab& lab, const Task& task,
+                           std::vector<TestProgress>& judged) {
+  const auto is_open = [](const TestProgress& test) {
+    return test.code == JudgedCode::unknown ||
+           (test.code == JudgedCode::other && !test.older_pass.files.empty());
+  };
+  if (std::ranges::none_of(judged, is_open)) return;
+  const std::string files = fingerprint_of(course, task);
+  const std::int64_t helpers_at_s = helpers_edited_at_s(course, task);
+  const std::int64_t at_s = std::ranges::max(judged, {}, &TestProgress::at_s).at_s;
+  const bool is_untouched =
+      at_s == 0 || (helpers_at_s <= at_s && !was_edited_after(course, lab, task, at_s));
+  for (TestProgress& test : judged) {
+    if (!is_open(test)) continue;
+    const OlderPass& pass = test.older_pass;
+    const bool is_current =
+        pass.files.empty() ? is_untouched : pass.files == files && helpers_at_s <= pass.at_s;
+    if (is_current && !pass.files.empty()) test.last = Verdict::pass;
+    test.code = is_current ? JudgedCode::current : JudgedCode::other;
   }
-  return !has_recorded_files && at_s != 0 && was_edited_after(course, lab, task, at_s);
+}
+
+void count_verdicts(const std::vector<TestProgress>& judged, TaskStanding& one) {
+  for (const TestProgress& test : judged) {
+    if (test.last == Verdict::pass)
+      ++one.passed;
+    else if (test.last != Verdict::not_implemented)
+      ++one.tried;
+    one.is_stale = one.is_stale || (test.last == Verdict::pass && test.code == JudgedCode::other);
+  }
 }
 
 // A handout has no reference that could stand in for an earlier task.
@@ -98,19 +137,15 @@ std::vector<TaskStanding> standing(const Course& course,
     for (const Task& task : lab.tasks) {
       TaskStanding one{&lab, &task};
       one.assignment = first_assignment_for(course, task);
-      std::vector<const TestProgress*> judged;
+      std::vector<TestProgress> judged;
       for (const Test* test : course.tests_of(task)) {
         if (!counts(*test, has_hidden) || course.syllabus.private_test(test->id)) continue;
         ++one.total;
-        const auto found = tests.find(test->id);
-        if (found == tests.end()) continue;
-        judged.push_back(&found->second);
-        if (found->second.last == Verdict::pass)
-          ++one.passed;
-        else if (found->second.last != Verdict::not_implemented)
-          ++one.tried;
+        if (const auto found = tests.find(test->id); found != tests.end())
+          judged.push_back(found->second);
       }
-      one.is_stale = is_stale(course, lab, task, judged);
+      settle_older_verdicts(course, lab, task, judged);
+      count_verdicts(judged, one);
       one.is_given = given.contains(task.id) && one.tried == 0 && !one.is_stale;
       standings.push_back(one);
     }

@@ -29,7 +29,7 @@ struct TaskStanding {
   int passed = 0;
   int total = 0;
   int tried = 0;          // tests whose last verdict was neither PASS nor NOT_IMPLEMENTED
-  bool is_stale = false;  // are its files others than those that passed?
+  bool is_stale = false;  // has a test passed only on other code than today's?
   bool is_given = false;  // a workshop's handout brought its code, and no test failed on it yet
   // The number of the first assignment that needs it; -1 if none does, and 0 if there are none.
   int assignment = 0;

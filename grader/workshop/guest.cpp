@@ -103,7 +103,8 @@ int join_room(const Course& course, std::string address, std::string code,
 
   // Write a line for each of the workshop's tests now, because test runs later append verdicts only
   // for the tests that the outbox already lists.
-  const auto done = LearnerProgress(course.root).tests();
+  auto done = LearnerProgress(course.root).tests();
+  std::erase_if(done, [](const auto& test) { return test.second.code == JudgedCode::other; });
   std::string outbox;
   for (const std::string& id : lab != nullptr ? path_and_bonus(*lab) : std::vector<std::string>())
     outbox += fmt::format("{} {}\n", id, done.contains(id) ? to_string(done.at(id).last) : "-");

@@ -40,7 +40,7 @@ void check_all_keys(const Course& course, const Lab& lab, CheckReport& report) {
   for (const auto& task : document["tasks"])
     check_keys(task,
                {"id", "title", "kind", "points", "minutes", "measured", "files", "uses", "chapter",
-                "is_project", "refuses", "also_tests"},
+                "is_project", "refuses", "also_tests", "given"},
                place, report);
   for (const auto& test : document["tests"])
     check_keys(

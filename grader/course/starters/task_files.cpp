@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/sha256.hpp>
+#include <grader/course/starters/code_version.hpp>
 #include <grader/course/starters/task_files.hpp>
 #include <grader/course/text.hpp>
 
@@ -41,7 +42,7 @@ Fingerprints fingerprints(const Course& course, const std::vector<const Test*>& 
   Fingerprints found;
   for (const Test* const test : tests)
     if (!found.contains(test->task))
-      found[test->task] = fingerprint_of(course, course.task_of(*test));
+      found[test->task] = code_version(course, course.task_of(*test));
   return found;
 }
 

@@ -8,7 +8,7 @@
 //                                  to find out
 //   fingerprint_of(course, task)   the same word as long as the files have the same text, whatever
 //                                  their times; empty if a file is gone
-//   fingerprints(course, tests)    of the tasks of these tests, by the task's id
+//   fingerprints(course, tests)    the code_version() of each task of these tests, by its id
 //
 // Thread rule: reads only.
 #pragma once

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/sha256.hpp>
-#include <grader/course/starters/task_files.hpp>
+#include <grader/course/starters/code_version.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/judge/done_tasks.hpp>
@@ -39,9 +39,8 @@ std::string state_of_given(const Course& course, const Task& task, FileStates& f
 }
 
 std::string state_of(const Course& course, const Task& task, FileStates& files) {
-  std::string state = state_of_given(course, task, files) + " " + fingerprint_of(course, task);
-  for (const std::string& used : task.uses)
-    state += " " + fingerprint_of(course, *course.task(used));
+  std::string state = state_of_given(course, task, files) + " " + code_version(course, task);
+  for (const std::string& used : task.uses) state += " " + code_version(course, *course.task(used));
   return state;
 }
 

@@ -119,7 +119,7 @@ TEST_CASE("Whether a task was edited is asked of its text, and not of its time")
   std::map<std::string, TestProgress> tests;
   for (const char* const id : {"1a.01", "1a.02", "1a.h01"}) {
     tests[id] = last(Verdict::pass, 60);  // long before the file's own time
-    tests[id].files = fingerprint_of(course, course.labs[0].tasks[0]);
+    tests[id].older_pass = {fingerprint_of(course, course.labs[0].tasks[0]), 60};
   }
   CHECK(standing(course, tests)[0].is_done());  // as after `git checkout` to and fro
   fixture.folder.write(file, text + "// more\n");
@@ -127,6 +127,12 @@ TEST_CASE("Whether a task was edited is asked of its text, and not of its time")
       fixture.folder / file,
       std::filesystem::file_time_type::clock::now() - std::chrono::hours(24));
   CHECK(standing(course, tests)[0].is_stale);
+}
+
+TEST_CASE("A task's files to edit leave out those that are given") {
+  load_catalogue(PATINA_ROOT);
+  const Course course = load_course(PATINA_ROOT);
+  CHECK(course.task("1e")->files_to_edit() == std::vector<std::string>{"src/patina/result.hpp"});
 }
 
 TEST_CASE("Reset restores the starter and keeps what was there") {

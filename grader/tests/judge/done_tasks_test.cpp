@@ -14,6 +14,8 @@ namespace {
 class Noted {
  public:
   explicit Noted(Verdict verdict, const Request& asked = {}) : course_(fixture_.load()) {
+    fixture_.replace("labs/01-ownership/src/box.hpp", "// A Box.", "#include \"helper.hpp\"");
+    write("labs/01-ownership/src/helper.hpp", "");
     request_ = asked;
     for (const Test& test : course_.labs[0].tests) request_.tests.push_back(&test);
     FileStates files;
@@ -35,7 +37,9 @@ class Noted {
     FileStates files;
     return known_outcome(course_, request_, course_.labs[0].tasks[0], files);
   }
-  void write(const std::string& file) const { fixture_.folder.write(file, "// other text\n"); }
+  void write(const std::string& file, const char* text = "// other text\n") const {
+    fixture_.folder.write(file, text);
+  }
 
  private:
   CourseFixture fixture_;
@@ -54,7 +58,7 @@ TEST_CASE("done tasks: another text of the task, or of what is given, has to be 
   const Noted noted(Verdict::pass);
   noted.write("labs/01-ownership/src/other.hpp");  // of no task that it rests on
   CHECK(noted.known() == true);
-  noted.write("labs/01-ownership/src/box.hpp");
+  noted.write(GENERATE("labs/01-ownership/src/box.hpp", "labs/01-ownership/src/helper.hpp"));
   CHECK_FALSE(noted.known().has_value());
   const Noted again(Verdict::pass);
   again.write("labs/01-ownership/include/given.hpp");
