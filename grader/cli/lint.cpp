@@ -5,9 +5,12 @@
 #include <grader/cli/arguments.hpp>
 #include <grader/cli/choices.hpp>
 #include <grader/cli/context.hpp>
+#include <grader/cli/progress.hpp>
 #include <grader/course/catalogue.hpp>
 #include <grader/engine/build/packages.hpp>
 #include <grader/engine/judge/gate.hpp>
+#include <grader/engine/os/os.hpp>
+#include <grader/engine/os/workers.hpp>
 #include <grader/engine/tools/practice.hpp>
 #include <grader/report/printable.hpp>
 #include <grader/report/terminal/layout.hpp>
@@ -113,15 +116,35 @@ void practise(Context& context, const LintOptions& options) {
   fmt::print("{}\n", say("lint.practice-next", fs::relative(open->file, context.root).string()));
 }
 
+// One clang-tidy for each lab, in parallel. The later labs take longest, so they start first.
+std::vector<LintResult> lint_labs(Context& context, const std::string& tool,
+                                  const std::vector<const Lab*>& labs, Tree tree) {
+  std::vector<LintResult> results(labs.size());
+  if (tool.empty()) return results;
+  const Course& course = context.course();
+  const Progress progress = progress_line(context);
+  progress("lint", 0, 0, "");
+  os::run_on_workers(os::processor_count(), labs.size(), [&](std::size_t started) {
+    const std::size_t i = labs.size() - 1 - started;
+    results[i] = lint(tool, lint_job(course, *labs[i], tree));
+  });
+  clear_progress();
+  return results;
+}
+
 void advise(Context& context, const LintOptions& options) {
   const std::string tool = find_clang_tidy();
   const Printer printer(context);
   std::size_t places = 0;
-  for (const Lab* lab : labs_named(context.course(), options.lab)) {
+  const std::vector<const Lab*> labs = options.lab.empty() && options.tree == Tree::labs
+                                           ? labs_with_work(context.course())
+                                           : labs_named(context.course(), options.lab);
+  const std::vector<LintResult> results = lint_labs(context, tool, labs, options.tree);
+  for (std::size_t i = 0; i < labs.size(); ++i) {
+    const Lab* const lab = labs[i];
     const auto hostile = gate(context.course(), *lab, options.tree);
     printer.print(hostile);
-    LintResult result;
-    if (!tool.empty()) result = lint(tool, lint_job(context.course(), *lab, options.tree));
+    const LintResult& result = results[i];
     if (!result.error.empty())
       return complain(context, exit_build, say("lint.not-built", result.error));
     printer.print(result.findings);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/starters/starter_files.hpp>
 #include <grader/course/syntax/pattern.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/os/os.hpp>
@@ -8,6 +9,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -150,6 +152,22 @@ std::string find_clang_tidy() {
     if (version_of(tool) >= oldest_version) return tool;
   }
   return "";
+}
+
+std::vector<const Lab*> labs_with_work(const Course& course) {
+  std::vector<const Lab*> labs;
+  for (const Lab& lab : course.labs) {
+    std::map<fs::path, std::string> starters;
+    for (const Starter& starter : derive_starters(course.root, lab))
+      starters[course.root / starter.path] = starter.text;
+    const auto is_work = [&](const fs::path& file) {
+      return !starters.contains(file) || starters.at(file) != read_text(file);
+    };
+    if (std::ranges::any_of(files_under(course.root / "labs" / lab.folder / "src"), is_work))
+      labs.push_back(&lab);
+  }
+  if (labs.empty()) labs.push_back(&course.labs.front());
+  return labs;
 }
 
 LintJob lint_job(const Course& course, const Lab& lab, Tree tree) {

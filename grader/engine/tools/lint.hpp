@@ -9,6 +9,7 @@
 //   find_clang_tidy()                the command, of version 16 or later; empty if there is none
 //   lint(tool, job)                  the findings in the job's files, in their order
 //   lint_job(course, lab, tree)      a lab's src/ folder, through a unit that is generated
+//   labs_with_work(course)           the labs whose src/ is not the starter; else the first lab
 //
 // A header of templates says little until it is used: where grader/course/lint/NN-name.cpp is
 // there, the unit includes it, and it instantiates the lab's templates. If the learner's headers do
@@ -54,6 +55,7 @@ struct LintResult {
 };
 
 std::string find_clang_tidy();
+std::vector<const Lab*> labs_with_work(const Course& course);
 LintJob lint_job(const Course& course, const Lab& lab, Tree tree);
 LintResult lint(const std::string& tool, const LintJob& job);
 

@@ -5,6 +5,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/tools/practice.hpp>
 #include <grader/tests/main/skip.hpp>
+#include <grader/tests/support/course_fixture.hpp>
 
 #include <catch2/catch.hpp>
 #include <unistd.h>
@@ -90,6 +91,20 @@ TEST_CASE("There are ten practice files, and each has its fixed twin") {
   CHECK(files.size() == faults.size());
   for (const fs::path& file : files)
     CHECK(fs::exists(root / "grader/tests/data/practice/01" / file.filename()));
+}
+
+TEST_CASE("Unless a lab is named, only the labs that the learner has worked on are reviewed") {
+  const CourseFixture fixture;
+  Course course = fixture.load();
+  Lab second = course.labs[0];
+  second.folder = "02-more";
+  for (const char* tree : {"labs", "solutions"})
+    fs::copy(course.root / tree / "01-ownership", course.root / tree / "02-more",
+             fs::copy_options::recursive);
+  course.labs.push_back(second);
+  CHECK(labs_with_work(course) == std::vector<const Lab*>{&course.labs[0]});
+  fixture.folder.write("labs/02-more/src/" + std::string(GENERATE("box.hpp", "added.hpp")), "");
+  CHECK(labs_with_work(course) == std::vector<const Lab*>{&course.labs[1]});
 }
 
 // From here on clang-tidy itself is asked, which takes its time: a stage of its own.
