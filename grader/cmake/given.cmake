@@ -93,6 +93,8 @@ function(patina_given_library target code)
   # The given code's tests simulate whole clusters with this library, so it is optimised like a simulated test.
   if(code MATCHES "_solutions_on_")
     set_target_properties(${target} PROPERTIES PATINA_IS_SIMULATED ON)
+  endif()
+  if(code MATCHES "_(solutions|labs)_on_")  # ./grade play compiles most of it again after each edit
     patina_compile_quickly(${target})
   endif()
   patina_join_rooms(${target})

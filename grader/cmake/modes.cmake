@@ -28,8 +28,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_G
   set(PATINA_FOLD_INLINES -ffold-simple-inlines)
 endif()
 
-# Shortens the compile time of our own tests, and of given code that is built against the reference. A debugger sees
-# their variables only with PATINA_DEBUG_LEVEL=2.
+# Shortens the compile time of our own tests, and of the libraries of given code. A debugger sees their variables
+# only with PATINA_DEBUG_LEVEL=2.
 function(patina_compile_quickly target)
   target_compile_options(${target} PRIVATE ${PATINA_FOLD_INLINES})
   if(NOT "$ENV{PATINA_DEBUG_LEVEL}" STREQUAL "2")
