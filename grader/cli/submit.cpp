@@ -142,7 +142,7 @@ int judge_package(Context& context, const Request& request, const fs::path& fold
   if (!can_unpack) os::trust_container();
   os::become_subreaper();
   const RunResult run =
-      judge_submission(course, request, can_unpack ? packed : folder, progress_line(context)).run;
+      judge_own_package(course, request, can_unpack ? packed : folder, progress_line(context));
   clear_progress();
   const ReportOptions style{context.use_color(), false, context.columns(), !context.is_terminal()};
   fmt::print("{}\n", text_report(run, course, style));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
+#include <grader/course/original_course.hpp>
 #include <grader/course/sha256.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/built_libraries.hpp>
@@ -59,6 +60,7 @@ std::set<std::string> BuiltLibraries::targets_built_at(const std::string& state)
 }
 
 bool BuiltLibraries::are_current() const {
+  if (!lender_of(course_.root).empty()) return true;
   if (sources_.empty() || !has_content(record_)) return false;
   std::vector<Recipe> all;
   try {

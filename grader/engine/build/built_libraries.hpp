@@ -12,7 +12,7 @@
 // The testkit's libraries depend only on the testkit and on the labs' include/ folders, so only
 // those files and the build's configuration are checked for changes. The reference's libraries also
 // contain given code, which is not checked, so are_current() is false for them. In judge mode,
-// are_current() is always false.
+// are_current() is false, except in the copy that borrows its libraries (borrowed_libraries.hpp).
 // Thread rule: one thread, which holds the build folder's lock.
 #pragma once
 

@@ -124,6 +124,7 @@ ObjectStore::ObjectStore(fs::path folder, const TestBuild& options)
       sandbox_(options.sandbox),
       kept_since_(options.kept_since),
       is_preview_(options.is_preview),
+      wants_variables_(options.wants_variables),
       has_short_cuts_(!options.short_cuts.test.empty()) {}
 
 os::Completed ObjectStore::run(const std::vector<std::string>& arguments,
@@ -137,15 +138,13 @@ os::Completed ObjectStore::run(const std::vector<std::string>& arguments,
 }
 
 fs::path ObjectStore::entry_of(const Unit& unit) const {
-  return (unit.sees_task ? own_ : shared_) / "objects" / (unit.key + object_ending(unit.kind));
+  const std::string key = has_variables(unit) ? unit.key + "-variables" : unit.key;
+  return (unit.sees_task ? own_ : shared_) / "objects" / (key + object_ending(unit.kind));
 }
 
 bool ObjectStore::has(const Unit& unit) const {
   const fs::path entry = entry_of(unit);
-  if (!has_content(entry) && is_shared_with_original(unit)) {
-    fs::create_directories(entry.parent_path());
-    copy_entry(original_ / "objects" / entry.filename(), entry);
-  }
+  if (!has_content(entry)) take_from_other_stores(unit, entry);
   return has_content(entry);
 }
 
@@ -166,7 +165,7 @@ bool ObjectStore::mark_precompiled_used(const Prelude* prelude) const {
 
 // A failure is ignored here: the units that include the prelude fail too, and report the error.
 void ObjectStore::precompile(const Prelude& prelude) const {
-  const fs::path header = header_of(prelude);
+  const fs::path header = header_of(wants_variables_ ? with_variables(prelude) : prelude);
   const fs::path entry = header.string() + ".gch";
   const std::lock_guard lock(mutex_of_entry(header));
   if (mark_used(entry)) return;
@@ -174,6 +173,7 @@ void ObjectStore::precompile(const Prelude& prelude) const {
   const Recipe& recipe = prelude.toolchain->recipe;
   std::vector<std::string> words = recipe.compile.arguments;
   words.insert(words.end(), recipe.precompile.begin(), recipe.precompile.end());
+  if (wants_variables_) words.emplace_back("-g2");
   words.insert(words.end(), {"-MMD", "-MT", "unit", "-MF", bench / "read", "-x", "c++-header",
                              header.string(), "-o", bench / "made"});
   if (run(words, os::Stop::all_work).status != 0 ||
@@ -181,29 +181,6 @@ void ObjectStore::precompile(const Prelude& prelude) const {
     return;
   store_entry(bench / "made", entry);
   trim_precompiled();
-}
-
-CompileCommand ObjectStore::command_for(const Unit& unit) const {
-  if (is_shared_with_original(unit)) return command_as_original(unit);
-  CompileCommand command = unit.toolchain->recipe.compile;
-  // A warning in a learner's own test is never an error, even when it is built with the reference.
-  if (grader::has(unit.files.front()->path, "/my_tests/"))
-    command.arguments.emplace_back("-Wno-error");
-  if (unit.checks_library) {  // the precompiled headers were built without assertions
-    Prelude checked = unit.task == nullptr ? *unit.base : *unit.task;
-    checked.key += "-checked";
-    command.arguments.insert(command.arguments.end(),
-                             {"-D_GLIBCXX_ASSERTIONS", "-include", header_of(checked).string()});
-    return command;
-  }
-  const std::string task = unit.task == nullptr ? "" : header_of(*unit.task).string();
-  if (!mark_precompiled_used(unit.task)) {
-    const std::string base = header_of(*unit.base).string();
-    mark_precompiled_used(unit.base);
-    command.arguments.insert(command.arguments.end(), {"-include", base});
-  }
-  if (!task.empty()) command.arguments.insert(command.arguments.end(), {"-include", task});
-  return command;
 }
 
 Artifact ObjectStore::compile(const Unit& unit) const {

@@ -79,11 +79,14 @@ class ObjectStore {
                     os::Stop stopped_with = os::Stop::nothing) const;
   void trim_precompiled() const;
   bool mark_precompiled_used(const Prelude* prelude) const;
+  bool has_variables(const Unit& unit) const;
+  static Prelude with_variables(Prelude prelude);
   std::filesystem::path entry_of(const Unit& unit) const;
   std::filesystem::path header_of(const Prelude& prelude) const;
   static std::filesystem::path original_store_of(const std::filesystem::path& folder,
                                                  const TestBuild& options);
   bool is_shared_with_original(const Unit& unit) const;
+  void take_from_other_stores(const Unit& unit, const std::filesystem::path& entry) const;
   CompileCommand command_as_original(const Unit& unit) const;
   static void copy_entry(const std::filesystem::path& source, const std::filesystem::path& target);
 
@@ -98,6 +101,7 @@ class ObjectStore {
   Sandbox sandbox_;
   std::filesystem::file_time_type kept_since_;
   bool is_preview_;
+  bool wants_variables_;
   bool has_short_cuts_;
   mutable std::atomic<bool> has_grown_ = false;
 };

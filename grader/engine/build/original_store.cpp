@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// An end-to-end test works in a copy of the course. These members of ObjectStore let that copy
-// share compiled given code with the original clone (course/original_course.hpp).
+// An end-to-end test and ./grade submit work in a copy of the course. These members of ObjectStore
+// let such a copy reuse the given code that its original has compiled (course/original_course.hpp).
 #include <grader/course/original_course.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/object_store.hpp>
@@ -12,14 +12,26 @@ namespace fs = std::filesystem;
 
 fs::path ObjectStore::original_store_of(const fs::path& folder, const TestBuild& options) {
   const fs::path original = original_course(folder.parent_path().parent_path());
-  // Nothing is shared in judge mode, which takes nothing from outside its sandbox, or in a build
-  // for a debugger, which needs this copy's own paths.
+  // The clone's store is not used in judge mode, or in a build for a debugger, which needs this
+  // copy's own paths.
   if (original.empty() || !options.sandbox.empty() || options.wants_variables) return {};
   return original / "build" / folder.filename() / "store";
 }
 
 bool ObjectStore::is_shared_with_original(const Unit& unit) const {
   return !original_.empty() && unit.kind == UnitKind::given && !unit.sees_task;
+}
+
+// The lender's store is only read. Whatever includes the judged task is compiled from the package.
+void ObjectStore::take_from_other_stores(const Unit& unit, const fs::path& entry) const {
+  const auto take_from = [&](const fs::path& store) {
+    fs::create_directories(entry.parent_path());
+    copy_entry(store / "objects" / entry.filename(), entry);
+  };
+  const fs::path lender = lender_of(folder_.parent_path().parent_path());
+  if (!lender.empty() && !unit.sees_task && unit.kind != UnitKind::added)
+    take_from(lender / "build" / folder_.filename() / "store");
+  if (is_shared_with_original(unit) && !has_content(entry)) take_from(original_);
 }
 
 // The object is shared by all copies, so the file names in it must be the original clone's paths,

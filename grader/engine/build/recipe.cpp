@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/original_course.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/build.hpp>
 #include <grader/engine/build/recipe.hpp>
@@ -33,6 +34,12 @@ void read_words(const std::filesystem::path& file, Recipe& recipe) {
 
 Recipe read_recipe(const std::filesystem::path& root, Sanitize sanitize, const Lab& lab, Tree tree,
                    Flavour flavour) {
+  if (const std::filesystem::path lender = lender_of(root); !lender.empty()) {
+    Recipe lent = read_recipe(lender, sanitize, lab, tree, flavour);
+    lent.compile.folder = build_folder(root, sanitize);
+    for (std::string& word : lent.compile.arguments) word = with_own_paths(word, root);
+    return lent;
+  }
   const std::string name = "patina_" + lab.id + "_" + std::string(to_string(tree)) + "_" +
                            std::string(to_string(flavour));
   Recipe recipe;

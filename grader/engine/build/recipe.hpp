@@ -7,7 +7,9 @@
 // Interface: read_recipe(root, sanitize, lab, tree, flavour) throws CourseError if there is no such
 // recipe. use_given_libraries() is for builds of the reference: if CMake has libraries of the lab's
 // given code, it adds them to the recipe's link line.
-// REQUIRES: the build folder is configured.
+// The copy in which ./grade submit judges gets its lender's recipe, with its own include path
+// (borrowed_libraries.hpp).
+// REQUIRES: the build folder is configured, or the lender's is.
 // Thread rule: any thread. Files are only read, never written.
 #pragma once
 

@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/original_course.hpp>
 #include <grader/engine/judge/judge_submission.hpp>
 #include <grader/engine/judge/score.hpp>
 #include <grader/engine/judge/submission_build.hpp>
@@ -64,9 +65,12 @@ void rescore(const Course& course, RunResult& run) {
   run.exit = exit_code_for(course, run);
 }
 
+fs::path strangers_copy_of(const Course& course) { return course.root / "build" / "judge"; }
+
 // `on_results` gets the results so far after each task, if it is set.
 RunResult judge_taken(const Course& course, const Request& request, const Submission& submission,
-                      const Progress& progress, const OnResults& on_results) {
+                      const fs::path& folder, const Progress& progress,
+                      const OnResults& on_results) {
   RunResult run = submission.refusal.empty() ? not_judged_yet(course, request)
                                              : all_refused(course, request, submission.refusal);
   run.receipt = submission.receipt;
@@ -81,7 +85,6 @@ RunResult judge_taken(const Course& course, const Request& request, const Submis
       batches.back().push_back(task);
   }
   if (!batches.empty()) {
-    const fs::path folder = course.root / "build" / "judge";
     fs::create_directories(folder);
     if (on_results) on_results(run);
     const FileLock lock(folder / "lock");
@@ -159,7 +162,14 @@ RunResult stopped_at_limit(const Course& course, RunResult run, int limit_s,
 
 RunResult judge_submission(const Course& course, const Request& request,
                            const Submission& submission, const Progress& progress) {
-  return judge_taken(course, request, submission, progress, {});
+  return judge_taken(course, request, submission, strangers_copy_of(course), progress, {});
+}
+
+RunResult judge_own_package(const Course& course, const Request& request, const fs::path& package,
+                            const Progress& progress) {
+  const Submission taken =
+      take_submission(course, request.tests, {{package.filename().string(), package}});
+  return judge_taken(course, request, taken, submit_copy_of(course.root), progress, {});
 }
 
 JudgedSubmission judge_submission(const Course& course, const Request& request,
@@ -175,7 +185,8 @@ JudgedSubmission judge_submission(const Course& course, const Request& request,
   }
   Submission taken =
       take_submission(course, request.tests, {{submission.filename().string(), submission}});
-  RunResult run = judge_taken(course, watched, taken, progress, on_results);
+  RunResult run =
+      judge_taken(course, watched, taken, strangers_copy_of(course), progress, on_results);
   return {std::move(run), std::move(taken.left_out)};
 }
 

@@ -8,15 +8,18 @@
 //                                                             "judge" and the submission's receipt
 //   judge_submission(course, request, path, progress, limit)  takes the submission in first, and
 //                                                             also names the files not judged
+//   judge_own_package(course, request, path, progress)        for ./grade submit: the same result,
+//                                                             from another copy, which reuses the
+//                                                             learner's compiled given code
 //
 // A submission that is not taken in makes every test REFUSED. Each task builds on the reference, so
 // that one mistake costs points once. A task that does not build there is tried on the learner's
 // own files of other tasks (decision 48).
 //
 // REQUIRES: os::sandbox_trouble() is empty. Without a sandbox nothing is judged.
-// Invariant: the course and its learner's files stay as they are. All is built in build/judge, one
-// submission after the other; the next one finds nothing of the last but what was compiled from
-// files that they have in common.
+// Invariant: the course and its learner's files stay as they are. judge_submission() builds all in
+// build/judge, one submission after the other; the next one finds nothing of the last but what was
+// compiled from files that they have in common.
 // Thread rule: as judge(); a second grader waits.
 #pragma once
 
@@ -53,5 +56,7 @@ RunResult judge_submission(const Course& course, const Request& request,
 JudgedSubmission judge_submission(const Course& course, const Request& request,
                                   const std::filesystem::path& submission, const Progress& progress,
                                   const TimeLimit& limit = {});
+RunResult judge_own_package(const Course& course, const Request& request,
+                            const std::filesystem::path& package, const Progress& progress);
 
 }  // namespace grader

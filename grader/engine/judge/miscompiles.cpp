@@ -2,6 +2,7 @@
 // Copyright The Patina Authors
 
 #include <grader/course/catalogue.hpp>
+#include <grader/course/original_course.hpp>
 #include <grader/course/syntax/awaits.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/build.hpp>
@@ -54,11 +55,13 @@ bool has_failed_running(const TestResult& test) {
 }  // namespace
 
 void note_miscompiles(const Course& course, Sanitize sanitize, RunResult& run) {
+  const std::filesystem::path lender = lender_of(course.root);
+  const auto configured = build_folder(lender.empty() ? course.root : lender, sanitize);
   for (LabResult& lab : run.labs) {
     for (TaskResult& task : lab.tasks) {
       if (std::ranges::none_of(task.tests, has_failed_running)) continue;
       const std::string caution = caution_about(course, *course.task(task.id));
-      if (caution.empty() || !is_built_by_gcc_12(build_folder(course.root, sanitize))) continue;
+      if (caution.empty() || !is_built_by_gcc_12(configured)) continue;
       for (TestResult& test : task.tests)
         if (has_failed_running(test)) test.caution = caution;
     }

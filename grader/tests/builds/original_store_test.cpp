@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // Tests make copies of the course. Such a copy shares the object files of given code with the clone
-// from which it was copied.
+// from which it was copied. The copy of ./grade submit reads the learner's.
 #include <grader/course/original_course.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/build/object_store.hpp>
@@ -101,6 +101,33 @@ TEST_CASE("judge mode neither takes from the clone's store nor adds to it") {
   CHECK_FALSE(clone.course.has_object());
   clone.course.compile();
   CHECK_FALSE(GivenCourse(clone.root / "build/next").has_object(judge_mode()));
+}
+
+TEST_CASE("a build for a debugger compiles only the task's code and the tests again") {
+  const TempFolder folder;
+  GivenCourse course(folder.path(), "int next(int a_parameter) { return a_parameter + 1; }\n");
+  CHECK_FALSE(has(course.compile(), "a_parameter"));
+  TestBuild debugging;
+  debugging.wants_variables = true;
+  CHECK(course.has_object(debugging));
+  course.unit.sees_task = true;
+  CHECK(has(course.compile(debugging), "a_parameter"));
+  CHECK_FALSE(has(course.compile(), "a_parameter"));
+}
+
+TEST_CASE("submit reads the learner's given code, and the judge of a class or platform does not") {
+  const TempFolder folder;
+  const fs::path copy = submit_copy_of(folder.path());
+  const GivenCourse learners(folder.path());
+  learners.compile();
+  CHECK_FALSE(GivenCourse(folder.path() / "build/judge").has_object(judge_mode()));
+  GivenCourse submitted(copy);
+  submitted.unit.sees_task = true;
+  CHECK_FALSE(submitted.has_object(judge_mode()));
+  CHECK(GivenCourse(copy).has_object(judge_mode()));
+  CHECK(with_own_paths((folder.path() / given_file).string(), copy) == copy / given_file);
+  GivenCourse(copy, "int more;\n").compile(judge_mode());
+  CHECK_FALSE(GivenCourse(folder.path(), "int more;\n").has_object());
 }
 
 }  // namespace grader::original_store_test

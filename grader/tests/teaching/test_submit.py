@@ -14,7 +14,7 @@ def verdicts_in(done):
     return re.findall(r"^  [a-zA-Z ]{4}  (1a\.\d\d) +([A-Z_]+) ", done.stdout, re.M)
 
 
-def test_the_verdicts_are_the_same_at_home_and_for_the_teacher(git, grade, sandbox, mutant, tmp_path):
+def test_the_verdicts_are_the_same_at_home_and_for_the_teacher(root, git, grade, sandbox, mutant, tmp_path):
     mine, package, src = tmp_path / "mine", tmp_path / "mine.zip", "labs/01-ownership/src/"
     grade("handout", mine, "--through", "01")
     box = mutant("assign-leaks").replace("#pragma once", '#pragma once\n#include "../my notes.inl"')
@@ -29,6 +29,10 @@ def test_the_verdicts_are_the_same_at_home_and_for_the_teacher(git, grade, sandb
         assert f"Taken from {src}: my notes.inl" in done.stdout
         assert re.search(r"own\.destroy-once: 1a\.09 does not pass .* 0/[\d.]+$", done.stdout, re.M)
         assert "Copy" not in done.stdout and ".patina" not in done.stdout
+    # Only submit borrows the learner's build of the testkit.
+    assert (mine / "build/plain/libtestkit.a").exists() and not (mine / "build/judge").exists()
+    assert not list((mine / "build/judge-own/build").rglob("*.a"))
+    assert (root / "build/judge/build/plain/libtestkit.a").exists()
 
 
 @pytest.mark.parametrize("platform", ["gradescope", "autolab", "exercism", "github"])
