@@ -87,6 +87,8 @@ RunResult judge_taken(const Course& course, const Request& request, const Submis
   if (!batches.empty()) {
     fs::create_directories(folder);
     if (on_results) on_results(run);
+    if (!FileLock(folder / "lock", std::try_to_lock).is_held())
+      progress("wait", 0, 0, folder.filename().string());
     const FileLock lock(folder / "lock");
     SubmissionBuild build(course, request, submission, folder, progress, run);
     for (const std::vector<TaskResult*>& batch : batches) {
