@@ -179,6 +179,11 @@ void show_evening(Context& context, const Lab& lab) {
                test != nullptr ? translated(test->title) : "");
     has_next = has_next || !is_done;
   }
+  const auto is_stale = [&](const std::string& id) {
+    return has_passed_last(tests, id) && tests.at(id).code == JudgedCode::other;
+  };
+  if (std::ranges::any_of(path_and_bonus(lab), is_stale))
+    fmt::print("\n{}\n", say("evening.stale"));
   fmt::print("\n{}", counts_and_finale(course, lab));
   if (!is_path_done(course, lab)) fmt::print("{}\n", say("evening.next"));
   if (!current_translation().is_empty()) fmt::print("{}\n", say("main.translated"));
