@@ -53,7 +53,7 @@ void add_code_verdicts(Database& database, const std::filesystem::path& root,
   CodeVersions now(root);
   Statement code = database.prepare("SELECT task, paths FROM code ORDER BY rowid");
   while (code.step()) {
-    // The ids of a task's tests begin with its id and a dot, and the slash follows the dot in ASCII.
+    // The ids of a task's tests begin with its id and a dot. In ASCII, the slash follows the dot.
     Statement rows = database.prepare(
         "SELECT test, verdict FROM tests CROSS JOIN code_verdicts USING(test) "
         "WHERE tests.test > ?1 || '.' AND tests.test < ?1 || '/' AND digest = ?2");

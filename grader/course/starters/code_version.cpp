@@ -99,7 +99,7 @@ class IncludeWalk {
       if (!replaceable_.contains(place)) add(place);
       return;
     }
-    // It is a header of the system or the course, or else one that the learner has yet to write.
+    // It is a header of the system or the course, or one that the learner has yet to write.
     paths_.insert(places.begin(), places.begin() + (included.is_quoted ? 2 : 1));
   }
 

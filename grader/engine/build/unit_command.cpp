@@ -8,7 +8,7 @@
 namespace grader {
 
 // A debugger sees the variables of the tests and of all code that includes the task's files. For
-// the rest of the given code, which takes most of a build's time, it gets an ordinary run's objects.
+// the rest of the given code, which takes most of a build's time, it gets a normal run's objects.
 bool ObjectStore::has_variables(const Unit& unit) const {
   return wants_variables_ && (unit.sees_task || unit.kind != UnitKind::given);
 }

@@ -23,16 +23,16 @@ for package in $(patina_missing debian advised); do
 done
 [ -z "$missing" ] || patina_install_by_apt || exit 75
 
-expect() {  # arguments: the exit status, a submission, then what to judge
-  expected=$1 submission=$2
-  shift 2
-  code=0
-  sh ./grade run "$@" --mode container --submission "$submission" --out build/prepared.txt || code=$?
-  [ "$code" != "$expected" ] || return 0
-  cat build/prepared.txt >&2 2>/dev/null || :
-  patina_fail 70 "This machine does not judge $submission as it should. See above."
-}
-
-[ ! -d "solutions/$lab" ] || expect 0 "solutions/$lab" "$@"  # a handout has no reference
-# Most submissions leave some tasks untouched. The starter comes last, so that a full cache keeps its objects longest.
-expect 1 "labs/$lab" "$@"
+reference=solutions/$lab
+[ -d "$reference" ] || reference=labs/$lab  # a handout has only the starter, which must fail
+code=0
+sh ./grade run "$@" --mode container --submission "$reference" --out build/reference.txt || code=$?
+case $code:$reference in
+  0:solutions/*)
+    # Most submissions leave some tasks untouched. This run only compiles those, so its verdicts do not matter.
+    sh ./grade run "$@" --mode container --submission "labs/$lab" --out build/starter.txt || :
+    exit 0 ;;
+  1:labs/*) exit 0 ;;
+esac
+cat build/reference.txt >&2 2>/dev/null || :
+patina_fail 70 "This machine does not judge the reference as it should. See above."

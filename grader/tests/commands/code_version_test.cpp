@@ -105,7 +105,7 @@ TEST_CASE("code version: going back to code that has passed brings its verdicts 
 TEST_CASE("code version: going back to code that has failed brings its failure back") {
   const Learner learner;
   learner.run(all_tests(), Verdict::wrong);
-  learner.write("deep.hpp", "mended\n");
+  learner.write("deep.hpp", "fixed\n");
   learner.run(all_tests(), Verdict::pass);
   learner.write("deep.hpp", "int deep();\n");
   CHECK(LearnerProgress(learner.course.root).tests().at("1a.02").last == Verdict::wrong);
@@ -125,7 +125,7 @@ TEST_CASE("code version: a helper that is removed, or written at last, makes ano
 TEST_CASE("code version: a run during which a file was saved is about neither text") {
   const Learner learner;
   const Fingerprints before = learner.code();
-  learner.write("deep.hpp", "mended\n");
+  learner.write("deep.hpp", "fixed\n");
   learner.run(all_tests(), Verdict::pass, before);
   CHECK(learner.task().is_stale);
   learner.write("deep.hpp", "int deep();\n");
