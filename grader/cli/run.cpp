@@ -23,6 +23,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <functional>
 #include <map>
 #include <memory>
 
@@ -164,7 +165,8 @@ void tell_private_tests(const Course& course, const Request& request) {
       fmt::print(stderr, "{}\n", say("teacher.test-skipped", added.id));
 }
 
-void run_course_tests(Context& context, RunOptions& options) {
+void run_course_tests(Context& context, RunOptions& options,
+                      const std::function<void(const RunResult&)>& before_report = {}) {
   const Course& course = context.course();
   context.choose_points(options.what, options.format == Format::gradescope ||
                                           options.format == Format::autolab ||
@@ -178,6 +180,7 @@ void run_course_tests(Context& context, RunOptions& options) {
   if (options.format == Format::text || options.is_checked)
     check_library_use(course, options.request, result, progress_line(context), options.is_checked);
   clear_progress();
+  if (before_report) before_report(result);
   report_run(context, options, result);
   tell_private_tests(course, options.request);
   const std::string notice = record_run(course.root, result, files);
@@ -202,7 +205,14 @@ void run(Context& context, RunOptions& options) {
     return;
   }
   const OwnRun own(course, own_words, whole_tasks(course, options.what));
-  run_course_tests(context, options);
+  // In a terminal, a failure of the course's tests comes last, so that it stays on the screen.
+  const auto are_own_first = [&](int exit_code) {
+    return exit_code == exit_failed && context.is_terminal();
+  };
+  run_course_tests(context, options, [&](const RunResult& result) {
+    if (are_own_first(result.exit)) run_own_tests(context, options, own);
+  });
+  if (are_own_first(context.exit_code)) return;
   if (context.exit_code > exit_failed) return;  // they would repeat the compiler's error
   const int own_exit_code = run_own_tests(context, options, own);
   if (context.exit_code == exit_ok && !own_words.empty()) context.exit_code = own_exit_code;

@@ -47,6 +47,14 @@ def test_they_change_no_grade(course, grade):
     assert "0 of 1 pass" in grade("run", "mine", "--tree", "solutions", course=course, status=1).stdout
 
 
+def test_in_a_terminal_a_failure_of_the_courses_tests_comes_after_them(root, course, run):
+    edit(save_example(course, "1a"), "== 7", "== 8")
+    run("patch", "-p2", "-d", course / "labs", "-i", root / "grader/mutants/01-ownership/1a-assign-leaks.diff")
+    command = f"stty rows 35 cols 100; NO_COLOR=1 PATINA_RECHECK=0 '{root}/build/grader/grader' run 1a"
+    printed = run("script", "-qec", command, "/dev/null", cwd=course, env={"PATINA_ROOT": course}, status=1).stdout
+    assert printed.index("FAIL 1a.my1 WRONG") < printed.rindex("FAIL 1a.09 WRONG")
+
+
 @pytest.mark.parametrize("line, status, said", [
     ('TEST_CASE("b") {}', 2, "moves.cpp:11: This test needs a title and exactly one tag"),
     ('TEST_CASE("b", "[1a.01]") {}', 2, "exactly one tag"),
