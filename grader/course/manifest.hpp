@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// The course as its lab.json files describe it (docs/architecture.md).
+// The course as its lab.json files describe it (docs/course-files.md).
 //
 // Interface:
 //   load_course(root)         every labs/NN-name/lab.json, in order; faults are a CourseError

@@ -33,8 +33,9 @@ AFTER_THE_LABS = {
                            "docs/workshop-raft", "docs/first-class", "docs/courses", "docs/handouts", "docs/judging",
                            "docs/grading"],
     "Operators": ["docs/operations", "docs/redis", "docs/transactions", "docs/queries", "docs/zones"],
-    "Contributors": ["CONTRIBUTING", "docs/architecture", "docs/course-files", "grader/README", "docs/database",
-                     "labs/05-cluster/server/README", "docs/refuse", "CHANGELOG"],
+    "Contributors": ["CONTRIBUTING", "docs/architecture", "docs/course-files", "grader/README",
+                     "grader/testkit/README", "docs/database", "labs/05-cluster/server/README", "docs/refuse",
+                     "CHANGELOG"],
 }
 
 

@@ -48,7 +48,7 @@ def stage_link(root: Path, source: Path, page: Path, link: re.Match[str]) -> str
 
 def stage(root: Path, source: Path, base: str) -> None:
     for pattern in ("*.md", "docs/**/*.md", "labs/*/*.md", "labs/*/server/README.md", "solutions/*/README.md",
-                    "grader/README.md"):
+                    "grader/README.md", "grader/testkit/README.md"):
         for page in (path.relative_to(root) for path in root.glob(pattern)):
             text = LINK.sub(lambda link: stage_link(root, source, page, link), (root / page).read_text())
             task = page.name.split("-")[0]

@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // Reads a lab's kill matrix, grader/mutants/NN-name/matrix.json. A mutant is the reference solution
-// with a planted bug, and its row in the matrix says which tests it fails (docs/architecture.md has
+// with a planted bug, and its row in the matrix says which tests it fails (docs/course-files.md has
 // the format).
 //
 // Interface:

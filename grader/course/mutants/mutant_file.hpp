@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // Reads a mutant that is stored as one file, grader/mutants/LAB/ID.diff. The file begins with a
-// note, made of "field: value" lines, and the patch follows (docs/architecture.md). `git apply` and
+// note, made of "field: value" lines, and the patch follows (docs/course-files.md). `git apply` and
 // `patch` skip the note.
 //
 // Interface:

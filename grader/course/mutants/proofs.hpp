@@ -2,7 +2,7 @@
 // Copyright The Patina Authors
 
 // What the grader is proved with: known-wrong submissions (mutants) and right-but-different ones
-// (alternates), as their notes describe them (docs/architecture.md).
+// (alternates), as their notes describe them (docs/course-files.md).
 //
 // Interface: load_mutants(course), load_alternates(course), sorted by id. A note that is malformed
 // or names a task or test that does not exist is a CourseError.

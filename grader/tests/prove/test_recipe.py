@@ -29,8 +29,8 @@ def course(copy_course, git, scratch):
 
 @pytest.fixture
 def follow(course, grade, run):
-    """Returns a function that runs the commands in a section of CONTRIBUTING.md, and returns the lines that
-    course-check prints afterwards but did not print before.
+    """Returns a function that applies the diffs and runs the commands in a section of CONTRIBUTING.md. It returns
+    the lines that course-check prints afterwards but did not print before.
     """
     def findings():
         done = grade("course-check", "--quick", course=course, status=None)
@@ -40,6 +40,8 @@ def follow(course, grade, run):
     def type_section(title):
         recipe = (ROOT / "CONTRIBUTING.md").read_text().split(f"\n## {title}\n")[1].split("\n## ")[0]
         before = findings()
+        for diff in re.findall(r"```diff\n(.*?)```", recipe, re.S):
+            run("git", "apply", input=diff, cwd=course)
         run("sh", "-ec", "".join(re.findall(r"```sh\n(.*?)```", recipe, re.S)), cwd=course)
         return findings() - before
 
