@@ -49,7 +49,8 @@ void check_late_commit_timestamp() {
   auto committing = world.executor.spawn(writer.commit());
   world.run(patina::sleep_for(1s));
   world.wire.is_cut = false;
-  CHECK(world.run(std::move(committing)).kind == TransactionOutcome::committed);
+  const TransactionOutcome outcome = world.run(std::move(committing));
+  CHECK(outcome.kind == TransactionOutcome::committed);
 }
 
 }  // namespace
