@@ -176,7 +176,7 @@ int run_assigned(const char* channel) {
   patina::base::hooks.assertion = tell_assertion;
   for (auto* todo = patina::base::Todo::first; todo != nullptr; todo = todo->next)
     tell_todo_line(*todo);
-  with_same_memory(run_assigned_test);
+  testkit::detail::with_same_memory(run_assigned_test);
   return assignment.exit_code;
 }
 

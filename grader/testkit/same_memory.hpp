@@ -28,7 +28,7 @@ extern "C" {
 [[gnu::weak]] void __tsan_init();
 }
 
-namespace {
+namespace testkit::detail {
 
 constexpr std::uintptr_t mebibyte = std::uintptr_t{1} << 20;
 // Arbitrary, but not small: a stray pointer or count must not look like a plausible number.
@@ -36,11 +36,11 @@ constexpr std::uint32_t low_address_bits = 0x6b5d'0000;
 constexpr std::uintptr_t fixed_malloc_key = 0x5c3a'96e1'47b2'd86f;
 constexpr std::uintptr_t fixed_canary = 0x71d4'2b98'6ec5'a300;
 
-bool has_sanitizer() { return __asan_init != nullptr || __tsan_init != nullptr; }
+inline bool has_sanitizer() { return __asan_init != nullptr || __tsan_init != nullptr; }
 
 // Moves the program break, where malloc's heap will begin. The skipped pages are unmapped step by
 // step, because a small machine would not commit 4 GiB at once.
-void place_heap() {
+inline void place_heap() {
   constexpr std::uintptr_t page_max = 0x1'0000;
   const auto end = [] { return reinterpret_cast<std::uintptr_t>(::sbrk(0)); };
   const auto grow = [&](std::uintptr_t bytes) {
@@ -54,7 +54,7 @@ void place_heap() {
   }
 }
 
-int replace_key_in_libc(dl_phdr_info* library, std::size_t, void* key) {
+inline int replace_key_in_libc(dl_phdr_info* library, std::size_t, void* key) {
   if (std::strstr(library->dlpi_name, "/libc.so") == nullptr) return 0;
   for (int i = 0; i < library->dlpi_phnum; ++i) {
     const auto& part = library->dlpi_phdr[i];
@@ -70,7 +70,7 @@ int replace_key_in_libc(dl_phdr_info* library, std::size_t, void* key) {
 // From version 2.34 on, glibc writes a random number into the second word of a freed block, to
 // detect a double free (tcache_key in malloc/malloc.c). It has no setting for that number, so the
 // variable is found by its value.
-void fix_malloc_key() {
+inline void fix_malloc_key() {
   constexpr std::size_t size = 2 * sizeof(std::uintptr_t);
   void* volatile const block = std::malloc(size);
   std::free(block);
@@ -80,17 +80,17 @@ void fix_malloc_key() {
   std::free(again);
 }
 
-void prepare_heap(int count, char** arguments, char**) {
+inline void prepare_heap(int count, char** arguments, char**) {
   if (count != 2 || std::strncmp(arguments[1], "--channel=", 10) != 0 || has_sanitizer()) return;
   place_heap();
   fix_malloc_key();
 }
 
-[[gnu::section(".preinit_array"), gnu::used]] auto* heap_preparation = prepare_heap;
+[[gnu::section(".preinit_array"), gnu::used]] static auto* heap_preparation = prepare_heap;
 
 // The system's libraries leave their random stack canary in each frame. Returns the former canary.
 // On arm64 it is in read-only memory, and stays random.
-std::uintptr_t exchange_canary(std::uintptr_t canary) {
+inline std::uintptr_t exchange_canary(std::uintptr_t canary) {
 #ifdef __x86_64__
   asm volatile("xchg %0, %%fs:0x28" : "+r"(canary) : : "memory");
 #endif
@@ -99,7 +99,7 @@ std::uintptr_t exchange_canary(std::uintptr_t canary) {
 
 // The process's own stack holds the nonce and leftovers of the loader. Its position depends on the
 // length of the paths in the environment, and its size on the user's ulimit.
-void with_same_memory(void (*body)()) {
+inline void with_same_memory(void (*body)()) {
   if (has_sanitizer()) return body();
   constexpr std::uintptr_t guard_bytes = mebibyte;
   constexpr std::uintptr_t stack_bytes = 8 * mebibyte;
@@ -120,4 +120,4 @@ void with_same_memory(void (*body)()) {
   exchange_canary(canary);
 }
 
-}  // namespace
+}  // namespace testkit::detail
