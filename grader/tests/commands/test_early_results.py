@@ -34,7 +34,7 @@ def dear_test(course):
 
 def break_from_raw(course):
     solve(course, "1a")
-    edit(course / "labs" / BOX, r"return Box\(raw\);", "throw raw;")
+    edit(course / "labs" / BOX, r"return Box\(raw\);", f"throw raw;  // {time.time_ns()}: in no cache")
 
 
 def test_the_save_that_ends_a_step_shows_the_next_stub_in_one_preview(course):
