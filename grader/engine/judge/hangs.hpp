@@ -7,7 +7,6 @@
 // Interface:
 //   note(test, result)          records the result of a test that has run
 //   may_shorten(task, test)     have three tests of the task hung, and is the test's rule lost?
-//   has_proved_deadlock(task)   has the explorer found a deadlock or a livelock in this task?
 //
 // Invariant: may_shorten() is true only for a test that can no longer earn points. The points
 // therefore depend neither on the order of the tests nor on the number of workers.
@@ -32,10 +31,8 @@ class Hangs {
     const std::lock_guard lock(mutex_);
     Failures& failures = by_task_[test.task];
     failures.lost_rules.insert(test.rule);
-    if (verdict != Verdict::deadlock && verdict != Verdict::timeout) return;
-    if (test.flavour == Flavour::explore && !result.choices.empty())
-      failures.has_proved_deadlock = true;
-    else
+    const bool is_proved = test.flavour == Flavour::explore && !result.choices.empty();
+    if (!is_proved && (verdict == Verdict::deadlock || verdict == Verdict::timeout))
       ++failures.hung;
   }
 
@@ -46,18 +43,12 @@ class Hangs {
     return !task.is_project && failures.hung >= hung_max && failures.lost_rules.contains(test.rule);
   }
 
-  bool has_proved_deadlock(const Task& task) {
-    const std::lock_guard lock(mutex_);
-    return by_task_[task.id].has_proved_deadlock;
-  }
-
  private:
   static constexpr int hung_max = 3;
 
   struct Failures {
     int hung = 0;
     std::set<std::string> lost_rules;
-    bool has_proved_deadlock = false;
   };
 
   std::mutex mutex_;

@@ -90,10 +90,8 @@ class ProgramRun {
     os::Job job = make_job(program_.built.program, test, place, proof, request_.sanitize, seed,
                            timeout_s(test));
     for (const std::string& setting : program_.environment) job.environment.push_back(setting);
-    if (request_.is_untrusted)
-      enclose(job, place);
-    else
-      hurry_deadlock(test, job);
+    if (request_.is_untrusted) enclose(job, place);
+    job.ends_at_deadlock = !request_.is_untrusted;
     if (test.flavour == Flavour::sim && request_.seeds > 0)
       job.assignment += fmt::format("seeds {}\n", request_.seeds);
     if (purpose == Purpose::autopsy)  // a run that never ends must leave the time to tell it
@@ -106,16 +104,6 @@ class ProgramRun {
     if (!request_.choices.empty()) job.assignment += "follow " + request_.choices + "\n";
     if (request_.wants_event_log) ask_for_event_log(job);
     return job;
-  }
-
-  // Deadlocked threads either sleep, which the kernel shows, or spin, which only the explorer can
-  // tell from slow work. It may find that out on another worker, while this test runs.
-  void hurry_deadlock(const Test& test, os::Job& job) const {
-    job.ends_at_deadlock = true;
-    if (test.flavour != Flavour::threads || is_shortened_) return;
-    job.lowered_cpu_ms = [this, &task = course_.task_of(test), whole = job.limits.cpu_ms] {
-      return hangs_.has_proved_deadlock(task) ? whole / shortening : whole;
-    };
   }
 
   // A process that dies tells nothing of its simulation.

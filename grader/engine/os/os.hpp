@@ -76,7 +76,6 @@ struct Job {
   std::filesystem::path watched = {};     // a folder that holds no more than its output may
   // End it as if asleep_wall_ms had passed, as soon as no thread of it can ever wake.
   bool ends_at_deadlock = false;
-  std::function<int()> lowered_cpu_ms = {};  // if set, it is asked for the limit at each sample
 };
 
 enum class Cut { none, wall, cpu, memory, output, threads, stopped };

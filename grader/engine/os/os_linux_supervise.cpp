@@ -185,8 +185,7 @@ class Supervision {
     last_cpu_ms_ = use.cpu_ms;
     waiting_.note(watched_.ms(), use);
     if (use.memory_bytes > job_.limits.memory_bytes) return stop(Cut::memory);
-    const int cpu_ms_max = job_.lowered_cpu_ms ? job_.lowered_cpu_ms() : job_.limits.cpu_ms;
-    if (use.cpu_ms > cpu_ms_max) return stop(Cut::cpu);
+    if (use.cpu_ms > job_.limits.cpu_ms) return stop(Cut::cpu);
     const int threads_max = job_.limits.threads;
     if (threads_max > 0 && use.threads > threads_max) return stop(Cut::threads);
     if (!job_.watched.empty() && bytes_below(job_.watched) > job_.limits.output_bytes)

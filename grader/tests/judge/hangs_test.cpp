@@ -49,15 +49,10 @@ TEST_CASE("hangs: after three of them, only a test that can earn no points gets 
   CHECK_FALSE(hangs.may_shorten(task, test_of("hung")));
 }
 
-TEST_CASE("hangs: only the explorer proves a deadlock, and its proofs are no hangs") {
+TEST_CASE("hangs: a deadlock that the explorer proves is no hang") {
   const Task task = task_named("2c");
   Hangs hangs;
-  note(hangs, test_of("wakes", Flavour::threads), Verdict::deadlock);
-  note(hangs, test_of("wakes", Flavour::explore), Verdict::wrong);
-  CHECK_FALSE(hangs.has_proved_deadlock(task));
   note(hangs, test_of("wakes", Flavour::explore), Verdict::deadlock, 3);
-  CHECK(hangs.has_proved_deadlock(task));
-  CHECK_FALSE(hangs.has_proved_deadlock(task_named("2d")));
   CHECK_FALSE(hangs.may_shorten(task, test_of("wakes")));
 }
 
