@@ -4,6 +4,8 @@
 #include <grader/course/starters/code_version.hpp>
 #include <grader/gradebook/code_verdicts.hpp>
 
+#include <fmt/format.h>
+
 namespace grader {
 namespace {
 
@@ -15,11 +17,23 @@ constexpr const char* code_schema = R"sql(
   CREATE TABLE IF NOT EXISTS code(
     task TEXT NOT NULL, paths TEXT NOT NULL, UNIQUE(task, paths));
   CREATE TABLE IF NOT EXISTS code_verdicts(
-    test TEXT NOT NULL, digest TEXT NOT NULL, verdict TEXT NOT NULL,
-    PRIMARY KEY(test, digest)) WITHOUT ROWID;
+    test TEXT NOT NULL, digest TEXT NOT NULL, verdict TEXT NOT NULL, UNIQUE(test, digest));
 )sql";
 
 std::string digest_in(const std::string& version) { return version.substr(0, version.find('\n')); }
+
+// `watch` judges every save, so only the newest rows of each task or test are kept.
+void keep_newest(Database& database, const std::string& table, const std::string& column,
+                 const std::string& id) {
+  constexpr int versions_max = 100;
+  const std::string rows = fmt::format("FROM {} WHERE {} = ?1", table, column);
+  database
+      .prepare(fmt::format("DELETE {0} AND rowid <= (SELECT rowid {0} ORDER BY rowid DESC "
+                           "LIMIT 1 OFFSET {1})",
+                           rows, versions_max))
+      .bind(1, id)
+      .step();
+}
 
 }  // namespace
 
@@ -34,13 +48,16 @@ void record_code_verdicts(Database& database, const std::filesystem::path& root,
       .bind(1, task.id)
       .bind(2, version.substr(digest.size()))
       .step();
-  for (const TestResult& test : task.tests)
-    if (is_recorded(test.verdict))
-      database.prepare("INSERT OR REPLACE INTO code_verdicts VALUES(?, ?, ?)")
-          .bind(1, test.id)
-          .bind(2, is_unchanged ? digest : "unknown")
-          .bind(3, to_string(test.verdict))
-          .step();
+  keep_newest(database, "code", "task", task.id);
+  for (const TestResult& test : task.tests) {
+    if (!is_recorded(test.verdict)) continue;
+    database.prepare("INSERT OR REPLACE INTO code_verdicts VALUES(?, ?, ?)")
+        .bind(1, test.id)
+        .bind(2, is_unchanged ? digest : "unknown")
+        .bind(3, to_string(test.verdict))
+        .step();
+    keep_newest(database, "code_verdicts", "test", test.id);
+  }
 }
 
 void add_code_verdicts(Database& database, const std::filesystem::path& root,

@@ -37,12 +37,11 @@ bool was_edited_after(const Course& course, const Lab& lab, const Task& task, st
   });
 }
 
-// When the learner last edited a file of the task's code that belongs to no task.
+// When the learner last edited a file of the task's code, other than the task's own files.
 std::int64_t helpers_edited_at_s(const Course& course, const Task& task) {
   CodePaths helpers = code_paths(course, task);
-  for (const Lab& lab : course.labs)
-    for (const Task& any : lab.tasks)
-      for (const std::string& file : any.files) helpers.erase("labs/" + lab.folder + "/" + file);
+  for (const std::string& file : task.files)
+    helpers.erase("labs/" + course.lab_of(task).folder + "/" + file);
   std::int64_t at_s = 0;
   std::error_code absent;
   for (const std::string& helper : helpers)
@@ -62,7 +61,9 @@ void settle_older_verdicts(const Course& course, const Lab& lab, const Task& tas
   if (std::ranges::none_of(judged, is_open)) return;
   const std::string files = fingerprint_of(course, task);
   const std::int64_t helpers_at_s = helpers_edited_at_s(course, task);
-  const std::int64_t at_s = std::ranges::max(judged, {}, &TestProgress::at_s).at_s;
+  std::int64_t at_s = 0;
+  for (const TestProgress& test : judged)
+    if (test.code == JudgedCode::unknown) at_s = std::max(at_s, test.at_s);
   const bool is_untouched =
       at_s == 0 || (helpers_at_s <= at_s && !was_edited_after(course, lab, task, at_s));
   for (TestProgress& test : judged) {

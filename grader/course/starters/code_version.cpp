@@ -7,6 +7,7 @@
 #include <grader/course/starters/code_version.hpp>
 #include <grader/course/text.hpp>
 
+#include <algorithm>
 #include <optional>
 #include <vector>
 
@@ -52,10 +53,12 @@ class IncludeWalk {
     for (const Lab& lab : course.labs) {
       if (lab.id > own.id) break;
       folders_.insert(folders_.begin(), "labs/" + lab.folder + "/src/");
-      if (!has_solutions(course, lab)) continue;
-      for (const Task& other : lab.tasks)
+      if (!has_solutions(course, lab) || (task.uses.empty() && !task.is_project)) continue;
+      for (const Task& other : lab.tasks) {
+        if (std::ranges::count(task.also_tests, other.id) > 0) continue;
         for (const std::string& file : other.files)
           replaceable_.insert("labs/" + lab.folder + "/" + file);
+      }
     }
     add_files_of(course, task);
     for (const std::string& id : task.uses)  // given headers may include them for the task

@@ -8,7 +8,8 @@
 //   - the files of the tasks that it uses, and all files in src/ that any of these include.
 //
 // The files of another task are left out if the course has their reference, because the reference
-// stands in for them when they are broken.
+// stands in for them when they are broken. It does not do so for a task that uses no other, or for
+// the files of `also_tests`.
 //
 // Interface:
 //   code_paths(course, task)     these files, relative to the root. The list also has the places

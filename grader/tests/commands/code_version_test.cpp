@@ -137,10 +137,44 @@ TEST_CASE("code version: another task's file counts only where no reference can 
   Task& other = learner.course.labs[0].tasks.emplace_back();
   other.id = "1b";
   other.files = {"src/deep.hpp"};
-  const Task& task = learner.course.labs[0].tasks[0];
+  Task& task = learner.course.labs[0].tasks[0];
+  CHECK(code_paths(learner.course, task).contains(src + std::string("deep.hpp")));
+  task.uses = {"1b"};
   CHECK_FALSE(code_paths(learner.course, task).contains(src + std::string("deep.hpp")));
   fs::remove_all(learner.course.root / "solutions");
   CHECK(code_paths(learner.course, task).contains(src + std::string("deep.hpp")));
+}
+
+TEST_CASE("code version: an older version's pass ends with an edit of a task that it includes") {
+  Learner learner;
+  Task& other = learner.course.labs[0].tasks.emplace_back();
+  other.id = "1b";
+  other.files = {"src/deep.hpp"};
+  learner.pass_in_older_version();
+  learner.write("deep.hpp", "broken\n");
+  CHECK_FALSE(learner.task().is_done());
+}
+
+TEST_CASE("code version: a new run does not renew verdicts that were recorded without a text") {
+  const Learner learner;
+  learner.pass_in_older_version();
+  Database(learner.course.root / ".grader/progress.sqlite3", Access::read_write)
+      .run("DELETE FROM judged");
+  learner.write("box.hpp", "broken\n");
+  learner.run({"1a.01"}, Verdict::pass);
+  CHECK_FALSE(learner.task().is_done());
+}
+
+TEST_CASE("code version: only the newest hundred versions are kept") {
+  const Learner learner;
+  for (int save = 0; save < 103; ++save) {
+    learner.write("box.hpp", "#include <typed" + std::to_string(save) + ">\n");
+    learner.run({"1a.01"}, Verdict::build);
+  }
+  Database database(learner.course.root / ".grader/progress.sqlite3", Access::read_write);
+  CHECK(database.number("SELECT count(*) FROM code") == 100);
+  CHECK(database.number("SELECT count(*) FROM code_verdicts") == 100);
+  CHECK(LearnerProgress(learner.course.root).tests().at("1a.01").code == JudgedCode::current);
 }
 
 TEST_CASE("code version: a room's board gets the verdicts of the code that is there") {
