@@ -19,7 +19,7 @@
 
 namespace testkit {
 
-class alignas(128) Delicate {
+class alignas(64) Delicate {
  public:
   explicit Delicate(int number) noexcept : number_(number) {}
   Delicate(std::initializer_list<Delicate>) noexcept : damage_("a list, made by braces") {}
@@ -51,6 +51,6 @@ class alignas(128) Delicate {
 
 // A test appends this to the text of a step, to explain the type Delicate to the learner.
 inline constexpr const char* kDelicate =
-    " (the type is aligned to 128 bytes, points to itself, and braces make a list of it)";
+    " (the type is aligned to 64 bytes, points to itself, and braces make a list of it)";
 
 }  // namespace testkit

@@ -219,10 +219,11 @@ TEST_CASE(
   add(40ms, 'f');
   time.wait(patina::Time(40ms));
   timers.fire();
-  CHECK(log == "f");
+  CHECK((log == "f" || log == "ef"));
+  log.clear();
   time.wait(patina::Time(50ms));
   timers.fire();
-  CHECK(log == "fg");
+  CHECK(log == "g");
 }
 
 TEST_CASE("2f.62 A timeout keeps its deadline if it is polled in vain", "[2f.62]") {

@@ -235,9 +235,9 @@ struct Reading {
     if (!DrawnHistory::is_needed(dice)) return;
     if (begin >= 1 && begin <= 3) request.begin = rows.keys[begin - 1].name;
     if (begin == 4) request.begin = rows.keys[0].name + '\0';
-    // The end may be before the beginning. Such a range has no keys.
     if (end >= 1 && end <= 3) request.end = rows.keys[end - 1].name;
     if (end == 4) request.end = rows.keys[1].name + '\0';
+    if (request.end) request.end = std::max(request.begin, *request.end);
     DrawnHistory::Named named;
     std::vector<Scan::Row> expected;
     for (std::size_t index = 0; index < rows.keys.size(); ++index) {

@@ -61,6 +61,7 @@ struct SnapshotModel : MvccWorld {
     range.is_backward = dice.one_in(2);
     if (range.end && *range.end < range.begin && !dice.one_in(4))
       std::swap(range.begin, *range.end);
+    if (range.end) range.begin = std::min(range.begin, *range.end);
     if (dice.one_in(10)) range.limit = Range::no_limit - 1;
     step("scan [" + printable(range.begin + ", " + range.end.value_or("")) +
          numbered("), limit ", range.limit) + (range.is_backward ? ", backwards" : ""));

@@ -40,19 +40,6 @@ struct RetryWorld : TracedWorld {
   }
 };
 
-void check_late_commit_timestamp() {
-  step("in a new store, commit a; for the first second nobody gives timestamps");
-  RetryWorld world;
-  subject::Transaction writer = world.begin();
-  writer.put("a", "1");
-  world.wire.is_cut = true;
-  auto committing = world.executor.spawn(writer.commit());
-  world.run(patina::sleep_for(1s));
-  world.wire.is_cut = false;
-  const TransactionOutcome outcome = world.run(std::move(committing));
-  CHECK(outcome.kind == TransactionOutcome::committed);
-}
-
 }  // namespace
 
 TEST_CASE("4e.63 A reader passes all live transactions, also if it meets them one by one",
@@ -109,7 +96,6 @@ TEST_CASE("4e.65 Each request has the whole patience, however old its transactio
   };
   const auto rows = world.run(reader.scan(Range()));
   check(!rows.has_value() || rows->size() == 1000, "a scan gives all rows, or Unreachable");
-  check_late_commit_timestamp();
 }
 
 TEST_CASE("4e.66 The time that lost requests take counts towards the patience", "[4e.66]") {

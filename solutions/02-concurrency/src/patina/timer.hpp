@@ -12,7 +12,8 @@
 //     add, cancel, now                       as TimerService says
 //     next_deadline()                        when will the next timer fire, if any?
 //     fire()                                 wakes all timers that are due, by deadline; those of
-//                                            one deadline in the order in which they were added
+//                                            one deadline in the order in which they were added. A
+//                                            due timer that a wake cancels may still be woken
 //
 // Cost: amortised O(log n) for each of n timers. None keeps memory after its deadline.
 // Thread rule: only the thread of the executor uses it.

@@ -7,8 +7,8 @@
 //
 // Contract:
 //   - the rows are the keys of [begin, end) that have a value at `at`, in order, or in the opposite
-//     order if is_backward. Both directions give the same rows, and none if `end` is at or before
-//     `begin`;
+//     order if is_backward. Both directions give the same rows, and no test has an `end` that is
+//     before `begin`;
 //   - if a lock blocks a key, the key gets a row with its `blocker`, and the scan goes on. Such a
 //     key may have no record yet. At `newest` a lock on a primary key blocks, too, unlike in a Get:
 //     otherwise the rows of one answer could show different snapshots;

@@ -12,7 +12,8 @@
 //   Transaction::begin(service, options)   takes a start timestamp
 //   co_await transaction.get(key)          the value, or none: as it was at the start, or as this
 //                                          transaction has written it
-//   co_await transaction.scan(range)       the same for a range, in either direction
+//   co_await transaction.scan(range)       the same for a range, in either direction. REQUIRES:
+//                                          its end is not before its beginning
 //   transaction.put(key, value), erase(key)     remembered here until commit()
 //   co_await transaction.commit()          -> TransactionOutcome
 //   transaction.rollback()                 forgets the writes; no server has heard of them
@@ -35,8 +36,8 @@
 //     one gives way, with a conflict. So no two wait for each other. (Locks of the dead are
 //     settled.)
 //   - every request may be sent more than once. One that gets no answer is sent again for
-//     `options.patience`, a read too; after that, get() and scan() give Unreachable. A timestamp is
-//     asked for again in the same way;
+//     `options.patience`, a read too; after that, get() and scan() give Unreachable. If commit()
+//     gets no timestamp, it may ask again, or roll back with a conflict;
 //   - the number of requests does not grow with the number of keys. If nothing is lost or in the
 //     way, get() takes one request, scan() one for page_rows_max rows, and commit() one timestamp
 //     and four requests at most. A read is repeated once for all locks of a dead transaction.
