@@ -6,6 +6,8 @@
 #include <testkit/awkward.hpp>
 #include <testkit/blame.hpp>
 #include <testkit/catch.hpp>
+#include <testkit/reentrant.hpp>
+#include <testkit/rule.hpp>
 
 #include <patina/ref_cell.hpp>
 
@@ -157,4 +159,13 @@ TEST_CASE("1c.28 replace and into_inner move the value, even if it could be copi
   CHECK(awkward.replace(Awkward("d", 4)).value() == 3);
   CHECK(std::move(awkward).into_inner().value() == 4);
   CHECK(lives().copies == 0);
+  // The contract: "while a Ref lives the value does not change". 1c.33 checks this for replace.
+  step_about("own.readers-or-writer", "call into_inner; the value's move calls try_borrow");
+  Callbacks callbacks;
+  RefCell<Reentrant> watched(std::in_place, "e", 5, callbacks);
+  int moves = 0;  // only the first one changes the value in the cell
+  callbacks.on_move = [&] {
+    if (++moves == 1) check(!watched.try_borrow(), "no Ref can be taken while the value moves out");
+  };
+  CHECK(std::move(watched).into_inner().value() == 5);
 }

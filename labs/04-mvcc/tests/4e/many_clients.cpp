@@ -9,6 +9,7 @@
 #include <testkit/mvcc/mvcc_world.hpp>
 #include <testkit/mvcc/subject.hpp>
 #include <testkit/mvcc/subject_transact.hpp>
+#include <testkit/rule.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -95,6 +96,31 @@ TEST_CASE(
   CHECK(value() == "old");
 }
 
+// Whether to wait is decided anew for each lock: a writer that has waited still gives way.
+static void check_gives_way_after_waiting(int younger_count) {
+  TracedWorld world;
+  const auto lock = [&](Timestamp start, std::uint64_t ttl_ms) {
+    const Prewrite theirs{start, "a", {{LockKind::put, "a", "1"}}, ttl_ms, false};
+    REQUIRE(world.store.execute_now(theirs).has_value());
+  };
+  const Timestamp older = world.store.timestamp_now();
+  auto writer = world.run(subject::Transaction::begin(world.wire, {3s, 60s})).value();
+  writer.put("a", "2");
+  auto committing = world.executor.spawn(writer.commit());
+  for (int i = 0; i < younger_count; ++i) {
+    step("a writer wants to commit a; a younger transaction locks it, and rolls back after 500 ms");
+    const Timestamp younger = world.store.timestamp_now();
+    lock(younger, 1000);
+    world.run(patina::sleep_for(500ms));
+    REQUIRE_FALSE(committing.is_finished());
+    REQUIRE(world.store.execute_now(Rollback{younger, {"a"}}).has_value());
+  }
+  step("at once an older transaction locks a, for an hour: the writer has to give way");
+  lock(older, 3'600'000);
+  CHECK(world.run(std::move(committing)).kind == TransactionOutcome::conflict);
+  CHECK(world.now() < 10s);
+}
+
 TEST_CASE("4e.14 Two transactions that each hold a key that the other wants do not both wait",
           "[4e.14]") {
   TracedWorld world;
@@ -114,6 +140,8 @@ TEST_CASE("4e.14 Two transactions that each hold a key that the other wants do n
   CHECK(gave_way.kind == TransactionOutcome::conflict);
   CHECK(world.run(std::move(waits)).kind == TransactionOutcome::committed);
   CHECK(world.now() < 1s);
+  for (const int younger_count : {1, 3})
+    if (broken_rules() == 0) check_gives_way_after_waiting(younger_count);
 }
 
 // Moves 1 from one account to the next, until it is done. A step then tells what it has written.

@@ -9,7 +9,9 @@
 #include <testkit/mvcc/subject_serializable.hpp>
 
 #include <chrono>
+#include <cstdint>
 #include <string>
+#include <utility>
 #include <variant>
 
 using namespace testkit;
@@ -53,11 +55,11 @@ struct ValidationWorld : TracedWorld {
   // Another transaction locks key "a", but has not locked its primary key "p" yet. To skip the lock
   // on "a", a reader would have to raise min_commit in the lock on "p". That lock does not exist,
   // so no reader can skip the lock on "a".
-  void lock_a(Timestamp other) {
-    step(std::string(other < start ? "an older" : "a younger") +
-         " transaction locks a for 2000 ms, but not yet its primary key p");
+  void lock_a(Timestamp other, std::uint64_t ttl_ms = 2000) {
+    step(std::string(other < start ? "an older" : "a younger") + " transaction locks a for " +
+         std::to_string(ttl_ms) + " ms, but not yet its primary key p");
     static_cast<void>(
-        store.execute_now(Prewrite{other, "p", {{LockKind::put, "a", "9"}}, 2000, false}));
+        store.execute_now(Prewrite{other, "p", {{LockKind::put, "a", "9"}}, ttl_ms, false}));
   }
 };
 
@@ -146,6 +148,19 @@ TEST_CASE("4i.22 If a lock stays in the way, the older transaction waits, and th
     CHECK(world.commit() == (is_older ? Outcome::rolled_back : Outcome::committed));
     if (!is_older) CHECK_ABOUT("serial.in-doubt", world.now().count() >= 2000);
   }
+  // Whether to wait is decided anew for each lock: a transaction that has waited still gives way.
+  ValidationWorld world;
+  world.get("a");
+  const Timestamp younger = world.store.timestamp_now();
+  world.lock_a(younger);
+  world.prewrite();
+  step("the transaction commits; after 500 ms the younger one rolls back");
+  auto committing = world.executor.spawn(ask(world.service, world.request()));
+  world.run(patina::sleep_for(500ms));
+  REQUIRE(world.store.execute_now(Rollback{younger, {"a"}}).has_value());
+  world.lock_a(world.older, 30'000);
+  CHECK(world.run(std::move(committing)).value().outcome == Outcome::rolled_back);
+  CHECK(world.now() < 5s);
 }
 
 // Permission to skip a lock is valid only for one read timestamp. The lock's transaction may still

@@ -40,7 +40,7 @@
 // more, the peer is in replicate. So the answer to a heartbeat frees a window even if all other
 // answers were lost. A refusal, unless it is out of date (see 3b), empties the window, because the
 // peer will refuse the later messages too, and the peer is in probe. Late and duplicate answers
-// make no room.
+// make no room. But outside of a probe, a refusal at or above next_index may count or be ignored.
 //
 // Uncommitted. state.uncommitted_bytes is the size of the uncommitted data in the leader's log,
 // including data from before its election. has_room is false if this and the new commands together

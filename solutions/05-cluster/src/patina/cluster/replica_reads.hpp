@@ -17,7 +17,7 @@
 //     only then may the node know the next leader;
 //   - the reader sees the past as it will stay. The leader computes at which moment a transaction
 //     commits (4h): after all readers that were noted before. So this reader is noted, as if the
-//     leader itself read;
+//     leader itself read. A read at mvcc::newest, which arrives with `at` 0, need not be noted;
 //   - transactions that were computed before are in entries that may not be committed yet, but will
 //     be. The reader has to see these entries, too. It waits for no entry that is not in the log.
 //

@@ -185,7 +185,8 @@ class RefCell {
   }
   [[nodiscard]] T into_inner(Where where = Where::current()) && {
     if (is_borrowed()) state_.refuse("a RefCell is given up by all before it is emptied", where);
-    return std::move(value_);
+    const auto guard = borrow_mut(where);
+    return std::move(*guard);
   }
 
  private:
