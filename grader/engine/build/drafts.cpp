@@ -171,14 +171,17 @@ void Drafter::plan(Draft& draft) {
   files.insert(files.end(), draft.helpers.begin(), draft.helpers.end());
   joining_.alone.insert(draft.helpers.begin(), draft.helpers.end());
   draft.units = draft.planner->plan(draft.flavour, files, joining_);
-  const std::size_t missing = is_urgent_ ? missing_given(draft.units).size() : 0;
+  draft.lacks_extras = false;
+  if (!is_urgent_ || draft.needs_extras) return;
+  const std::size_t missing = missing_given(draft.units).size();
   if (missing < postponed_sources_min) return;
   // The extras let programs share units, but must not hold up the first result.
   Joining lean = joining_;
   lean.has_extras = false;
   std::vector<Unit> units = draft.planner->plan(draft.flavour, files, lean);
   const std::size_t saved = missing - std::min(missing, missing_given(units).size());
-  if (saved >= std::max(postponed_sources_min, missing / 3)) draft.units = std::move(units);
+  draft.lacks_extras = saved >= std::max(postponed_sources_min, missing / 3);
+  if (draft.lacks_extras) draft.units = std::move(units);
 }
 
 void Drafter::join_less(const Unit& unit) {

@@ -37,6 +37,8 @@ struct Draft {
   // Does the task's test folder hold more than one source file? Files that were not requested count
   // too.
   bool has_several_files = false;
+  bool lacks_extras = false;  // its plan has only the given sources that its includes lead to
+  bool needs_extras = false;  // it did not link without the others
   SourceList files;
   SourceList helpers;  // files in the same folder that contain no tests
   std::vector<Unit> units;

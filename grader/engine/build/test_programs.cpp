@@ -152,6 +152,11 @@ void TestPrograms::link(Draft& draft) {
 }
 
 void TestPrograms::conclude(Draft& draft, std::list<Draft>& again) {
+  // The task's prelude may declare what only an extra defines, such as an extern template.
+  if (!draft.program.is_ok && draft.lacks_extras) {
+    again.emplace_back(draft).needs_extras = true;
+    return;
+  }
   for (const SourceFile* file : draft.files) {
     if (draft.program.is_ok) {
       Built& built = outcomes_[file];

@@ -68,6 +68,18 @@ def test_rounds_give_the_verdicts_of_a_single_build(course, grade, dear_test):
     assert "FAIL 1a.11 WRONG" in printed and len(re.findall(r"\bPASS\b", printed)) == 2
 
 
+def test_a_test_links_with_given_code_that_only_other_tests_include(course, grade, dear_test):
+    solve(course, "1a")
+    append(dear_test, 'extern "C" int dear_number() { return 1; }\n')
+    test = course / "labs/01-ownership/tests/1a/box_moves.cpp"
+    text = test.read_text()
+    append(test, 'extern "C" int dear_number();\nextern const int number = dear_number();\n')
+    try:
+        grade("run", "1a.09", course=course)
+    finally:
+        test.write_text(text)
+
+
 @pytest.mark.full
 def test_next_finds_a_small_failure_of_lab_05_without_building_a_cluster(course, grade):
     solve(course, "5i")

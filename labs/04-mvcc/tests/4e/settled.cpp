@@ -3,6 +3,7 @@
 
 // 4e: which requests settle() sends, and what it returns. The clock always shows 5000 ms.
 #include <testkit/catch.hpp>
+#include <testkit/mvcc/asking.hpp>
 #include <testkit/mvcc/checks.hpp>
 #include <testkit/mvcc/scripted_service.hpp>
 #include <testkit/mvcc/spoken.hpp>
