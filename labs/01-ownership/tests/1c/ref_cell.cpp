@@ -40,7 +40,9 @@ TEST_CASE("1c.06 A writer has the RefCell to itself until its guard dies", "[1c.
     step("change the value through a guard");
     const auto writer = cell.borrow_mut();
     *writer = 8;
+    step("call try_borrow, which gives nothing");
     CHECK_FALSE(cell.try_borrow().has_value());
+    step("call try_borrow_mut, which gives nothing");
     CHECK_FALSE(cell.try_borrow_mut().has_value());
     step("let the guard die");
   }

@@ -139,7 +139,8 @@ void check_questions(const Met& met, const ScriptedService& service, Timestamp r
   for (const CheckStatus& question : service.questions) {
     if (question.start != make_timestamp(met.start_ms)) continue;
     testkit::check(question.is_overdue == is_overdue, is_overdue ? "client.dead" : "client.alive",
-                   "is_overdue is set iff the time to live of this transaction's locks is over");
+                   is_overdue ? "is_overdue is true: at 5000 ms, the locks' time to live is over"
+                              : "is_overdue is false: at 5000 ms, the locks still live");
     testkit::check(question.reader == reader, "client.readers-pass",
                    "each CheckStatus names the reader");
   }

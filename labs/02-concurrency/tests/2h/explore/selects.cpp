@@ -223,7 +223,8 @@ TEST_CASE(
     const auto start = rt::clock::now();
     const auto clock = tick(milliseconds(10));
     rt::this_thread::sleep_until(start + milliseconds(13));
-    check(clock.recv()->due == start + milliseconds(10), "the first tick was due at 10 ms");
+    check(clock.recv()->due == start + milliseconds(10),
+          "a tick's `due` is when it was due (10 ms), and not when it was taken (13 ms)");
     check(clock.recv()->due == start + milliseconds(20),
           "the next is due a period later, at 20 ms");
     rt::this_thread::sleep_until(start + milliseconds(55));
