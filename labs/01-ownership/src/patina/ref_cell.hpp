@@ -21,7 +21,7 @@
 // Cost: one or two comparisons and one store to borrow, and one store to release. Without NDEBUG
 // the cell also stores that line: its use needs the same #ifndef.
 // Thread rule: one thread at a time, even for what is const (task 1f says so to the compiler).
-// See also: Rust's std::cell::RefCell. Its get_mut() is left out: it needs Rust's borrow checker.
+// See also: Rust's std::cell::RefCell.
 #pragma once
 
 #include <patina/base/assert.hpp>
@@ -117,7 +117,6 @@ class [[nodiscard]] Ref {
   template <class, class>
   friend class RefCell;
   friend struct RefAccess;
-
   Ref(const U& part, Lease<Count, +1> lease) noexcept
       : part_(std::addressof(part)), lease_(std::move(lease)) {}
 
@@ -157,7 +156,6 @@ class [[nodiscard]] RefMut {
   template <class, class>
   friend class RefCell;
   friend struct RefAccess;
-
   RefMut(U& part, Lease<Count, -1> lease) noexcept
       : part_(std::addressof(part)), lease_(std::move(lease)) {}
 
@@ -236,6 +234,8 @@ class RefCell {
   [[nodiscard]] T into_inner(std::source_location where = std::source_location::current()) && {
     not_implemented("1c", "give up the value");
   }
+
+  // There is no get_mut(): it would need Rust's compiler, for which a `&mut` is the only reference.
 
  private:
   mutable T value_;
