@@ -157,7 +157,8 @@ TEST_CASE("1c.28 replace and into_inner move the value, even if it could be copi
   step(std::string("replace a value, and call into_inner") + kAwkward);
   RefCell<Awkward> awkward(Awkward("c", 3));
   CHECK(awkward.replace(Awkward("d", 4)).value() == 3);
-  CHECK(std::move(awkward).into_inner().value() == 4);
+  const Awkward last = std::move(awkward).into_inner();
+  CHECK(last.value() == 4);
   CHECK(lives().copies == 0);
   // The contract: "while a Ref lives the value does not change". 1c.33 checks this for replace.
   step_about("own.readers-or-writer", "call into_inner; the value's move calls try_borrow");
