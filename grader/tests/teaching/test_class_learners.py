@@ -44,7 +44,7 @@ def test_a_handed_out_reference_needs_review(graded, teacher, tmp_path):
     replace(plan, "1c", "given = 1a\n1c")
     results = graded(source)
     assert results.column("review") == {"101": "given", "102": "given", "103": ""}
-    assert results.gradebook() == {"103": "20"} and "reference of task 1a" in results.column("note")["101"]
+    assert results.gradebook() == {"103": "20"} and "solution of task 1a" in results.column("note")["101"]
     results.decide("102", decision="accept")
     assert graded(source).gradebook() == {"102": "30", "103": "20"}
 

@@ -168,5 +168,6 @@ TEST_CASE("1c.28 replace and into_inner move the value, even if it could be copi
   callbacks.on_move = [&] {
     if (++moves == 1) check(!watched.try_borrow(), "no Ref can be taken while the value moves out");
   };
-  CHECK(std::move(watched).into_inner().value() == 5);
+  const auto moved_out = std::move(watched).into_inner();
+  CHECK(moved_out.value() == 5);
 }

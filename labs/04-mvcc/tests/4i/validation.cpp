@@ -159,7 +159,8 @@ TEST_CASE("4i.22 If a lock stays in the way, the older transaction waits, and th
   world.run(patina::sleep_for(500ms));
   REQUIRE(world.store.execute_now(Rollback{younger, {"a"}}).has_value());
   world.lock_a(world.older, 30'000);
-  CHECK(world.run(std::move(committing)).value().outcome == Outcome::rolled_back);
+  const auto answer = world.run(std::move(committing));
+  CHECK(answer.value().outcome == Outcome::rolled_back);
   CHECK(world.now() < 5s);
 }
 
