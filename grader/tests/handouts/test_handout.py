@@ -195,7 +195,7 @@ def test_a_handout_is_enough_on_bare_debian(course, teach, run, scratch):
     solve(mine, "1a")
     assert re.search("1a.01 *PASS", learner("run 1a"))
     append(mine / "labs" / BOX, "// my own words")
-    assert "newer contract" in learner("update ../handout-2")
+    assert "the contract is updated" in learner("update ../handout-2")
     assert "my own words" in (mine / "labs" / BOX).read_text()
     assert "A better sentence." in (mine / "docs/student.md").read_text()
     assert re.search("1a.01 *PASS", learner("run 1a"))

@@ -38,7 +38,7 @@ class Talks(RoomTest):
             self.reopen_room(lab)
             self.assertFalse(self.board()["has_talk"])
             for status, text in map(self.get, TALK):
-                self.assertEqual((status, "Labs 01, 02 and 03 have a talk" in text), (404, True))
+                self.assertEqual((status, "Only labs 01, 02 and 03 have" in text), (404, True))
 
     def test_slides_and_invitation_offer_the_labs_game(self):
         self.home = self.folder_with_export(EXPORT)
