@@ -162,7 +162,25 @@ std::map<std::string, TestProgress> LearnerProgress::tests() {
     add_code_verdicts(*database_, root_, tests);
     return true;
   });
+  if (!is_read_only_) keep_restored_verdicts(tests);
   return tests;
+}
+
+// After the next edit, the count is that of this code, and not of the code that was given up.
+void LearnerProgress::keep_restored_verdicts(const std::map<std::string, TestProgress>& tests) {
+  std::optional<Transaction> transaction;
+  for (const auto& [id, stored] : verdicts()) {
+    const auto now = tests.find(id);
+    if (now == tests.end() || now->second.code != JudgedCode::current ||
+        now->second.last == stored.last)
+      continue;
+    if (!transaction) transaction.emplace(*database_);
+    database_->prepare("UPDATE tests SET last = ? WHERE test = ?")
+        .bind(1, to_string(now->second.last))
+        .bind(2, id)
+        .step();
+  }
+  if (transaction) transaction->commit();
 }
 
 std::map<std::string, TestProgress> LearnerProgress::verdicts() {

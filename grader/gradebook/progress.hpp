@@ -9,7 +9,7 @@
 //                             ignored. Never throws: returns a sentence if it could not
 //   LearnerProgress(root)            opens the file, makes it if need be
 //     tests()                 by id: the last verdict on the code that is there now; otherwise the
-//                             last one on other code; the best one; how many attempts
+//                             one on the code that was seen last; the best one; how many attempts
 //     hints_taken, take_hint  rungs of a task's hints, 0 to 3
 //     solutions_shown, record_solution
 //     last_task, visit        where the learner was last
@@ -76,6 +76,7 @@ class LearnerProgress {
   void open(const std::filesystem::path& file);
   void open_what_is_there(const std::filesystem::path& file, const std::string& reason);
   std::map<std::string, TestProgress> verdicts();
+  void keep_restored_verdicts(const std::map<std::string, TestProgress>& tests);
   void record_test(const TestResult& test, const RunResult& run, std::int64_t now_s);
 
   std::filesystem::path root_;

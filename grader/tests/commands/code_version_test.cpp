@@ -102,6 +102,18 @@ TEST_CASE("code version: going back to code that has passed brings its verdicts 
   CHECK(learner.task().tried == 1);
 }
 
+TEST_CASE("code version: an edit after going back keeps the count of the code that came back") {
+  const Learner learner;
+  learner.run(all_tests(), Verdict::pass);
+  learner.write("deep.hpp", "broken\n");
+  learner.run(all_tests(), Verdict::wrong);
+  learner.write("deep.hpp", "int deep();\n");
+  REQUIRE(learner.task().is_done());
+  learner.write("deep.hpp", "int deep();  // a comment\n");
+  CHECK(learner.task().passed == 3);
+  CHECK(learner.task().is_stale);
+}
+
 TEST_CASE("code version: going back to code that has failed brings its failure back") {
   const Learner learner;
   learner.run(all_tests(), Verdict::wrong);
