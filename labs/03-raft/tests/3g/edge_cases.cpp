@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// 3g: the cost of the window of in-flight messages, a window that stays full, and majorities in
-// many configurations.
+// 3g: the cost of the window of in-flight messages, a window that stays full, majorities in many
+// configurations, and the size of a new configuration.
 #include <testkit/catch.hpp>
+#include <testkit/raft/changing.hpp>
 #include <testkit/raft/flowing.hpp>
 #include <testkit/raft/print.hpp>
 #include <testkit/raft/quorums.hpp>
 #include <testkit/work.hpp>
 
 #include <patina/raft/inflights.hpp>
+#include <patina/raft/raft.hpp>
 
 #include <bit>
 
@@ -72,4 +74,20 @@ TEST_CASE("3g.35 In any configuration, only a commit makes room for more command
     agree(node, each.answering);
     REQUIRE(node.propose("x").is_taken() == each.is_majority);
   }
+}
+
+TEST_CASE("3g.37 A configuration that the leader appends takes room, as a command does",
+          "[3g.37]") {
+  const Entry change = configured(2, 1, voters_up_to(3));
+  Config config = narrow(256);
+  config.uncommitted_bytes_max = change.data.size() + 1;
+  patina::raft::State state(config);
+  patina::raft::start_election(state);
+  patina::raft::on_vote_response(state, vote(2, 1));
+  step("the leader appends a configuration, which leaves room for one byte");
+  patina::raft::append_to_log(state, change);
+  const Bytes one_byte("x");
+  const Bytes two_bytes("xy");
+  CHECK(patina::raft::has_room(state, {&one_byte, 1}));
+  CHECK_FALSE(patina::raft::has_room(state, {&two_bytes, 1}));
 }
