@@ -38,7 +38,7 @@ std::vector<fs::path> system_include_folders() {
     for (const fs::path& version : folders_in(folder / "c++")) folders.push_back(version);
   for (const fs::path& target : folders_in("/usr/lib/gcc"))
     for (const fs::path& version : folders_in(target)) folders.push_back(version / "include");
-  const fs::path& prefix = os::toolchain_prefix();  // as conda lays it out
+  const fs::path prefix = os::toolchain_prefix();  // as conda lays it out
   folders.push_back(prefix / "include");
   for (const fs::path& target : folders_in(prefix / "lib/gcc")) {
     folders.push_back(prefix / target.filename() / "sysroot/usr/include");

@@ -67,15 +67,38 @@ TEST_CASE("A sandbox shows the toolchain, and not the home that it may be instal
   using Paths = std::vector<std::filesystem::path>;
   const TempFolder home;
   const auto compiler = home.path() / "bin/g++";
-  CHECK(os::toolchain_folders("/usr/bin/g++").empty());
-  CHECK(os::toolchain_folders("").empty());
-  CHECK(os::toolchain_folders(compiler) == Paths{compiler});
+  CHECK(os::compiler_folders("/usr/bin/g++").empty());
+  CHECK(os::compiler_folders("").empty());
+  CHECK(os::compiler_folders(compiler) == Paths{compiler});
   home.write("lib/gcc/specs", "");
-  const Paths shown = os::toolchain_folders(compiler);
+  const Paths shown = os::compiler_folders(compiler);
   CHECK(std::count(shown.begin(), shown.end(), home.path() / "libexec") == 1);
   CHECK(std::count(shown.begin(), shown.end(), home.path()) == 0);
   home.write("conda-meta/history", "");
-  CHECK(os::toolchain_folders(compiler) == Paths{home.path()});
+  CHECK(os::compiler_folders(compiler) == Paths{home.path()});
+}
+
+TEST_CASE("A script that starts a compiler leads to that compiler's installation") {
+  const TempFolder folder;
+  folder.write("g++", "#!/bin/sh\necho /opt/gcc/bin/../lib/gcc/x86_64-linux/16/libgcc.a\n");
+  const auto script = folder.path() / "g++";
+  std::filesystem::permissions(script, std::filesystem::perms::owner_all);
+  CHECK(os::gcc_behind(script) == "/opt/gcc/bin/g++");
+  CHECK(os::gcc_behind(folder.path() / "absent") == folder.path() / "absent");
+}
+
+TEST_CASE("A sandbox shows CMake with its modules, and nothing else of the folder share") {
+  using Paths = std::vector<std::filesystem::path>;
+  const TempFolder home;
+  for (const char* file : {"bin/cmake", "share/cmake-4.4/Modules/a", "share/keys/secret"})
+    home.write(file, "");
+  const auto link = home.path() / "cmake";
+  std::filesystem::create_symlink("bin/cmake", link);
+  CHECK(os::cmake_folders(link) ==
+        Paths{link, home.path() / "bin/cmake", home.path() / "share/cmake-4.4"});
+  home.write("conda-meta/history", "");
+  CHECK(os::cmake_folders(home.path() / "bin/cmake") == Paths{home.path()});
+  CHECK(os::cmake_folders("").empty());
 }
 
 TEST_CASE("A compiler may have any name") {
