@@ -3,7 +3,7 @@
 
 # Start with ./grade or ./test: they configure, build and run. The build's settings are in grader/cmake/.
 # As part of another project, or with -DPATINA_LIBRARY=ON, this file defines only the libraries (docs/library.md).
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 
 if(CMAKE_CURRENT_SOURCE_DIR STREQUAL CMAKE_BINARY_DIR)
   message(FATAL_ERROR "Patina is not built in its source folder. Run ./grade, or: cmake --preset plain. "
@@ -15,6 +15,11 @@ if(NOT DEFINED PATINA_MODE AND NOT PATINA_LIBRARY AND CMAKE_CURRENT_SOURCE_DIR S
 endif()
 
 project(patina VERSION 0.8.0 LANGUAGES CXX)
+
+if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU ([0-9]|1[0-5])|Clang ([0-9]|1[0-5]))\\.")
+  message(FATAL_ERROR "Patina needs GCC 16 or clang 16, or newer, and this is ${CMAKE_CXX_COMPILER_ID} "
+                      "${CMAKE_CXX_COMPILER_VERSION}. docs/install.md says how to get GCC 16 without root.")
+endif()
 
 if(PATINA_LIBRARY OR NOT PROJECT_IS_TOP_LEVEL)
   include(grader/cmake/library.cmake)

@@ -5,7 +5,7 @@
 # project that links them. A project that does not link them neither waits for that build nor needs SQLite
 # (docs/decisions/0062). Both library.cmake and the installed package include this file. It expects labs/ and solutions/
 # two folders above itself.
-cmake_policy(VERSION 3.22)
+cmake_policy(VERSION 4.4)
 include("${CMAKE_CURRENT_LIST_DIR}/given.cmake")
 
 function(patina_database_library name lab)  # further arguments are the libraries to link
@@ -21,7 +21,7 @@ function(patina_database_library name lab)  # further arguments are the librarie
   # Keep the warning options of the user's project from applying to these sources and their headers.
   target_compile_options(${target} PRIVATE -w -fsigned-char)
   get_target_property(folders ${target} INTERFACE_INCLUDE_DIRECTORIES)
-  set_target_properties(${target} PROPERTIES CXX_EXTENSIONS OFF POSITION_INDEPENDENT_CODE ON
+  set_target_properties(${target} PROPERTIES CXX_EXTENSIONS OFF POSITION_INDEPENDENT_CODE ON CXX_SCAN_FOR_MODULES OFF
                         INTERFACE_SYSTEM_INCLUDE_DIRECTORIES "${folders}")
 endfunction()
 

@@ -8,7 +8,7 @@
 # that is not instrumented, configuring fails. A program that passes gets the property PATINA_IS_CHECKED. Any other
 # program that links the explorer can run, but refuses to explore (explore/runtime/runtime.cpp).
 include_guard(GLOBAL)
-cmake_policy(VERSION 3.22)
+cmake_policy(VERSION 4.4)
 
 # Lists the names in a list of link items, also those inside generator expressions.
 function(patina_names_in result items)

@@ -106,7 +106,7 @@ set_source_files_properties("${CMAKE_BINARY_DIR}/page_files.cpp" PROPERTIES UNIT
 
 foreach(part ${parts_of_grader} grader_main)
   target_include_directories(${part} PUBLIC "${CMAKE_SOURCE_DIR}")
-  target_link_libraries(${part} PUBLIC fmt::fmt nlohmann_json::nlohmann_json ${PATINA_SQLITE}
+  target_link_libraries(${part} PUBLIC fmt::fmt nlohmann_json::nlohmann_json SQLite3::SQLite3
                         CLI11::CLI11 Iconv::Iconv Threads::Threads patina_mode patina_strict)
   target_compile_definitions(${part} PRIVATE PATINA_VERSION="${PROJECT_VERSION}")
   if(PATINA_WHOLE_ROOMS)

@@ -41,7 +41,7 @@ function(patina_library name)
     add_library(${target} STATIC ${all} ${given_SOURCES})
     target_compile_options(${target} PRIVATE -O2 -g1)  # optimised, as one test runs a thousand executions
     target_compile_options(${target} PRIVATE ${warnings})
-    set_target_properties(${target} PROPERTIES CXX_EXTENSIONS OFF POSITION_INDEPENDENT_CODE ON
+    set_target_properties(${target} PROPERTIES CXX_EXTENSIONS OFF POSITION_INDEPENDENT_CODE ON CXX_SCAN_FOR_MODULES OFF
                           UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
   else()
     add_library(${target} INTERFACE)

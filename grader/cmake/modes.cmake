@@ -6,10 +6,10 @@
 set(PATINA_MODE "plain" CACHE STRING "grader, plain, asan, tsan or release")
 set_property(CACHE PATINA_MODE PROPERTY STRINGS grader plain asan tsan release)
 
-# GCC's manual says that sanitizers cause false warnings about uninitialized variables. With -O3, GCC 14 also gives such
-# a false warning for an empty std::optional.
+# GCC's manual says that sanitizers cause false warnings about uninitialized variables. With -O3, GCC also gives such a
+# false warning for an empty std::optional.
 set(PATINA_UNINITIALIZED $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
-# Turns off GCC 12's false warnings about optimised code. GCC warns of overlapping copies (GCC bug 105651) and of
+# Turns off GCC's false warnings about optimised code. GCC warns of overlapping copies (GCC bug 105651) and of
 # out-of-bounds copies inside std::string. It also reports a use after free when code reads a reference count after one
 # of several references was released.
 set(PATINA_OPTIMISED "$<$<CXX_COMPILER_ID:GNU>:-Wno-restrict;-Wno-array-bounds;-Wno-stringop-overflow;-Wno-use-after-free>")
@@ -24,7 +24,7 @@ endif()
 # Without -ffold-simple-inlines, GCC emits a function for each instantiation of std::move and std::forward. clangd and
 # clang-tidy reject this option, so the targets with a learner's code do not have it.
 set(PATINA_FOLD_INLINES "")
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12.1)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   set(PATINA_FOLD_INLINES -ffold-simple-inlines)
 endif()
 
@@ -37,18 +37,18 @@ function(patina_compile_quickly target)
   endif()
 endfunction()
 
-# In the modes that judge a learner's code, every compiler is set to the defaults of Debian's GCC 12, so that a verdict
-# is the same everywhere (decision 0065).
-# The grader and the database keep whatever hardening the system adds.
+# In the modes that judge a learner's code, the checks that compilers and distributions turn on by default are off, so
+# that a verdict is the same everywhere (decision 0065). The grader and the database keep the system's hardening.
 if(PATINA_MODE MATCHES "^(plain|asan|tsan)$")
-  # From GCC 15 on, libstdc++ enables its assertions at -O0. Ubuntu, Arch and Gentoo enable checks of buffers and stack
+  # libstdc++ enables its assertions at -O0. Ubuntu, Arch and Gentoo enable checks of buffers and stack
   # frames by default. Turn all of these off.
   add_compile_options(-U_GLIBCXX_ASSERTIONS -D_GLIBCXX_NO_ASSERTIONS -U_FORTIFY_SOURCE -fno-stack-protector
                       -fno-stack-clash-protection)
-  patina_add_since_gcc(13 -fno-unreachable-traps)
-  # Turn off two changes of GCC 15. It assumes that operator new changes no global state, but our tests count
-  # allocations in their own operator new. And it no longer clears a whole union for `= {0}`.
-  patina_add_since_gcc(15 -fno-assume-sane-operators-new-delete -fzero-init-padding-bits=unions)
+  # By default, GCC also traps at unreachable code, and does not clear a whole union for `= {0}`. And it assumes that
+  # operator new changes no global state, but our tests count allocations in their own operator new.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    add_compile_options(-fno-unreachable-traps -fno-assume-sane-operators-new-delete -fzero-init-padding-bits=unions)
+  endif()
 endif()
 
 add_library(patina_mode INTERFACE)  # linked by every judged program, never by the runner or grader

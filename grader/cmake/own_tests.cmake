@@ -106,7 +106,7 @@ function(patina_tested_source target name)
 endfunction()
 
 patina_take_tests("03-raft/given/storage/")
-patina_given_tests(stores_tests patina_03_solutions_on_solutions testkit_03 testkit_generated ${PATINA_SQLITE})
+patina_given_tests(stores_tests patina_03_solutions_on_solutions testkit_03 testkit_generated SQLite3::SQLite3)
 target_compile_options(stores_tests PRIVATE -fsanitize-coverage=trace-pc)  # for testkit/work.hpp
 target_link_options(stores_tests PRIVATE LINKER:--wrap=memmove,--wrap=memcpy,--wrap=memset,--wrap=memcmp)
 

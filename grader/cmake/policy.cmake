@@ -2,7 +2,13 @@
 # Copyright The Patina Authors
 
 # Settings for every target: the language standard, the warnings and the compiler cache.
-set(CMAKE_CXX_STANDARD 20)
+# The course teaches C++20, so the labs and all that is linked with them use it. The grader uses C++23 (decision 0103).
+if(PATINA_MODE STREQUAL "grader")
+  set(CMAKE_CXX_STANDARD 23)
+else()
+  set(CMAKE_CXX_STANDARD 20)
+endif()
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are no modules, and scanning would preprocess every file once more
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)  # the grader reads it, for mutants and compile-fail tests
@@ -30,9 +36,9 @@ add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=655360>)
 # fused instruction that rounds differently.
 add_compile_options(-fsigned-char -ffp-contract=off)
 
-# GCC 16 draws the notes of an error as a tree without the word "note". The grader finds notes by that word, so keep the
+# GCC draws the notes of an error as a tree without the word "note". The grader finds notes by that word, so keep the
 # older format.
-patina_add_since_gcc(16 -fno-diagnostics-show-nesting)
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fno-diagnostics-show-nesting>)
 
 # In a unity build, GCC treats each .cpp file as a header, and warns about file-local types in its classes and
 # coroutines. -Wno-subobject-linkage turns that warning off.
@@ -47,7 +53,7 @@ target_compile_options(patina_warnings INTERFACE
 # another compiler cannot stop a learner.
 add_library(patina_strict INTERFACE)
 target_link_libraries(patina_strict INTERFACE patina_warnings)
-if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 16)\\.")
+if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 16|Clang 16)\\.")
   target_compile_options(patina_strict INTERFACE
       -Werror $<$<CXX_COMPILER_ID:Clang>:-Wno-error=thread-safety-analysis>)
 endif()

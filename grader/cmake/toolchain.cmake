@@ -5,14 +5,6 @@
 #
 #   PATINA_CONDA       the conda environment that the compiler belongs to, if any
 #   PATINA_FAST_LINK   the options that select mold, if it works with this compiler
-#   PATINA_SQLITE      the name of SQLite's target
-#   patina_add_since_gcc(VERSION OPTION...)   gives every target options that older compilers refuse
-
-function(patina_add_since_gcc version)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL version)
-    add_compile_options(${ARGN})
-  endif()
-endfunction()
 
 # conda's compiler has its own C and C++ libraries, and so it must not see the system's packages.
 cmake_path(SET prefix NORMALIZE "${CMAKE_CXX_COMPILER}/../..")
@@ -47,8 +39,3 @@ if(PATINA_MOLD)
 endif()
 
 find_package(SQLite3 REQUIRED)
-if(TARGET SQLite3::SQLite3)  # newer versions of CMake warn at each use of the older name
-  set(PATINA_SQLITE SQLite3::SQLite3)
-else()
-  set(PATINA_SQLITE SQLite::SQLite3)
-endif()

@@ -90,9 +90,7 @@ std::vector<std::string> lines_of(std::string_view text) {
   return lines;
 }
 
-bool has(std::string_view text, std::string_view part) {
-  return text.find(part) != std::string_view::npos;
-}
+bool has(std::string_view text, std::string_view part) { return text.contains(part); }
 
 std::vector<fs::path> files_under(const fs::path& folder) {
   std::vector<fs::path> files;

@@ -30,7 +30,7 @@ class Project {
   Project() {
     load_catalogue(PATINA_ROOT);
     folder.write("CMakeLists.txt",
-                 "cmake_minimum_required(VERSION 3.22)\n"
+                 "cmake_minimum_required(VERSION 4.4)\n"
                  "project(little LANGUAGES CXX)\n"
                  "set(CMAKE_EXPORT_COMPILE_COMMANDS ON)\n"
                  "add_executable(program labs/01/tests/main.cpp)\n"

@@ -20,7 +20,7 @@ namespace fs = std::filesystem;
 constexpr const char* learners_file = "labs/01-a/src/patina/value.hpp";
 constexpr int not_built = -1;
 
-constexpr const char* little_cmake = R"(cmake_minimum_required(VERSION 3.22)
+constexpr const char* little_cmake = R"(cmake_minimum_required(VERSION 4.4)
 project(little LANGUAGES CXX)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 add_library(runner OBJECT main.cpp)

@@ -15,7 +15,7 @@ def test_every_program_compiles(root, build, record_property):
     record_property("programs", len(targets))
     commands = [unit["command"] for unit in json.loads((folder / "compile_commands.json").read_text())]
     if not any(" -Werror " in command for command in commands):
-        pytest.skip("all programs compile, but warnings are errors only with GCC 12 and clang 16")
+        pytest.skip("all programs compile, but warnings are errors only with GCC 16 and clang 16")
     for target in targets:
         own = [command for command in commands if f"/{target}.dir/" in command]
         assert own and all(" -Wall " in command and " -Werror " in command for command in own), target

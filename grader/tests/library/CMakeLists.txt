@@ -2,7 +2,7 @@
 # Copyright The Patina Authors
 
 # Checks the syntax of UNIT with the flags of the installed LIBRARIES, without building them (test_library.py).
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(together LANGUAGES CXX)
 find_package(patina REQUIRED)
 

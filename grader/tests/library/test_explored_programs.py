@@ -66,7 +66,7 @@ def configure(cmake, scratch):
 
     def configure_layouts(layouts, status=0):
         top = scratch("explored-programs")
-        text = ("cmake_minimum_required(VERSION 3.22)\nproject(shop LANGUAGES CXX)\n"
+        text = ("cmake_minimum_required(VERSION 4.4)\nproject(shop LANGUAGES CXX)\n"
                 f'add_subdirectory("{ROOT}" patina)\nmacro(link)\ntarget_link_libraries(${{ARGV}})\nendmacro()\n')
         for name, layout in layouts.items():
             (top / name).mkdir()

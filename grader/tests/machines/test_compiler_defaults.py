@@ -14,7 +14,7 @@ from course_files import ROOT
 HARDENING = "-D_FORTIFY_SOURCE=3 -D_GLIBCXX_ASSERTIONS -fstack-protector-strong -fstack-clash-protection"
 
 PROJECT = f"""
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(small CXX)
 list(APPEND CMAKE_MODULE_PATH "{ROOT}/grader/cmake")
 include(policy)

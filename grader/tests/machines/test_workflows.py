@@ -13,7 +13,7 @@ from course_files import ROOT, copy_into, write_script
 from planted_faults import read_stages
 
 PROJECT = """
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(small NONE)
 add_custom_target(grader)
 include(grader/cmake/stages.cmake)

@@ -61,11 +61,11 @@ std::set<std::string> documented_paths() {
   return paths;
 }
 
-const Json& test_in(const Json& json, const std::string& id) {
+const Json& test_in(const Json& json, std::string_view id) {
   for (const Json& lab : json["labs"])
     for (const Json& task : lab["tasks"])
       for (const Json& test : task["tests"])
-        if (test["id"] == id) return test;
+        if (test["id"].get<std::string>() == id) return test;
   throw std::runtime_error("no test " + id);
 }
 

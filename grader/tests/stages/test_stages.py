@@ -22,7 +22,7 @@ STAGES = "".join(f"[{name}]\nruns = {runs}\nalone = yes\ncommand = {command}\n" 
     ("soak", "full", """sh -c "echo 'ok    soak'\""""),
     ("no-match", "never", '"$GRADER_TESTS" "[no-such-tag]"')])
 PROJECT = """
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(small NONE)
 add_custom_target(grader)
 include(grader/cmake/stages.cmake)

@@ -51,7 +51,9 @@ def flags_for(folder):
     if not Path("/usr/include/catch2/catch.hpp").exists():
         includes.append("grader/testkit/catch2_v3")
     defines = DEFINES + DEFINES_BY_FOLDER.get("explore" if folder.match("explore/tests") else folder.name, [])
-    return ["-std=c++20", "-w", *(f"-I{path}" for path in includes), *(f"-DPATINA_{name}" for name in defines)]
+    is_of_course = folder.parts[0] != "grader" or folder.parts[1] in ("testkit", "hidden", "drills", "peers")
+    standard = "-std=c++20" if is_of_course else "-std=c++2b"  # clang 16's name for C++23
+    return [standard, "-w", *(f"-I{path}" for path in includes), *(f"-DPATINA_{name}" for name in defines)]
 
 
 class Tidy:

@@ -2,7 +2,7 @@
 # Copyright The Patina Authors
 
 # A project that uses the explorer. The tests in grader/tests/explorer build the targets that they need.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(explored LANGUAGES CXX)
 add_subdirectory(../../../../.. patina)
 

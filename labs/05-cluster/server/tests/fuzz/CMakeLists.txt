@@ -2,10 +2,11 @@
 # Copyright The Patina Authors
 
 # The server's fuzzers. They need clang, and so are a project of their own: ./test --stage fuzz
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(fuzz LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_CXX_FLAGS "-O1 -g1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all")
 include(CheckCXXSourceCompiles)
 unset(HAS_LIBFUZZER CACHE)  # check again: libFuzzer may have been installed since the last run
