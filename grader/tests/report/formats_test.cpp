@@ -66,7 +66,7 @@ const Json& test_in(const Json& json, std::string_view id) {
     for (const Json& task : lab["tasks"])
       for (const Json& test : task["tests"])
         if (test["id"].get<std::string>() == id) return test;
-  throw std::runtime_error("no test " + id);
+  throw std::runtime_error("no test " + std::string(id));
 }
 
 }  // namespace
