@@ -52,8 +52,8 @@ static void enter_brand(std::size_t way, const Inside& inside) {
   check(way == 2 || f.calls == 1, "own.called-once", "with_token calls f itself, once");
 }
 using EnterBrand = void (*)(std::size_t way, const Inside& inside);
-constexpr EnterBrand kEnterBrand[] = {enter_brand<Branded<0, void>>, enter_brand<Branded<1, int>>,
-                                      enter_brand<Branded<2, int&>>};
+const EnterBrand kEnterBrand[] = {enter_brand<Branded<0, void>>, enter_brand<Branded<1, int>>,
+                                  enter_brand<Branded<2, int&>>};
 
 // Records which ways to call with_token the test uses in which states. No combination is excluded:
 // the test even calls it while the brand is in use, and expects an assertion.
