@@ -17,7 +17,7 @@
 //   check_style             licence headers, lengths of lines, files and functions
 //   check_words             plain words in pages, messages, titles and comments (words.txt), and
 //                           the pages that comments name
-//   check_awaits            temporaries in co_await expressions that GCC 12 destroys twice
+//   check_awaits            a co_await in an initializer's braces, where GCC may leak members
 //   check_rooms             includes against the tables of the grader, testkit and server
 //   check_translations      translations against their English sources and placeholders
 //

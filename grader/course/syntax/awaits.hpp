@@ -1,28 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// Finds the uses of co_await that GCC 12 miscompiles (docs/coroutines.md).
+// Finds each co_await in the braces of an initializer, such as `Pair pair{a, co_await f()}`. If the
+// coroutine is destroyed at that co_await, GCC may not destroy the members before it
+// (docs/coroutines.md).
 //
-// Interface: await_traps(text) returns these uses, in the order in which they appear in the text.
+// Interface: awaits_in_braces(text) returns the line of each, in ascending order.
 // Thread rule: pure.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <vector>
 
 namespace grader {
 
-struct AwaitTrap {
-  enum class Kind : std::uint8_t {
-    temporary,  // co_await f(Pair{a, b}), or a lambda that captures by move: destroyed twice
-    in_braces,  // Pair pair{a, co_await f()}
-  };
-
-  Kind kind = Kind::temporary;
-  unsigned line = 0;
-};
-
-std::vector<AwaitTrap> await_traps(const std::string& text);
+std::vector<unsigned> awaits_in_braces(const std::string& text);
 
 }  // namespace grader

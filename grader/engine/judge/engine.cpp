@@ -257,7 +257,7 @@ RunResult judge(const Course& course, const Request& request, const Progress& pr
   if (request.tree == Tree::labs && !are_own) {
     blame_redefinitions(course, run);
     name_misconceptions(course, run);
-    note_miscompiles(course, request.sanitize, run);
+    note_miscompiles(course, run);
   }
   if (!are_own) note_outcomes(course, request, states, run);
   if (request.keep_capsules && !request.is_preview) keep_capsules(course, request, run);

@@ -234,16 +234,12 @@ TEST_CASE("A task's own page exists, is in its lab's index, and may be of any le
   CHECK(findings_of(fixture).empty());
 }
 
-TEST_CASE("course-check finds temporaries in awaited calls that GCC 12 destroys twice") {
+TEST_CASE("course-check finds a co_await in an initializer's braces") {
   const std::string header =
       "// SPDX-License-Identifier: Apache-2.0\n// Copyright The Patina Authors\n";
   const std::string place = "grader/engine/x.cpp:3";
   const auto found = [&](const std::string& line) { return style_of(header + line + "\n"); };
-  CHECK(is_about(found("x = co_await split({region.id, middle});"), place));
-  CHECK(is_about(found("co_await ask(Pair{a, b});"), place));
-  CHECK(is_about(found("co_await run([p = std::move(p)] { return *p; });"), place));
-  CHECK(found("co_await ask(Pair{});").empty());
-  CHECK(found("co_await ask(std::move(pair));").empty());
-  CHECK(found("co_await run([&](Pair& pair) -> Task<int> { pair = {a, b}; });").empty());
-  CHECK(found("// co_await ask(Pair{a, b});").empty());
+  CHECK(is_about(found("Pair pair{a, co_await ask(b)};"), place));
+  CHECK(found("co_await ask(Pair{a, b});").empty());
+  CHECK(found("// Pair pair{a, co_await ask(b)};").empty());
 }

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright The Patina Authors
 
-// If the learner's code has a construct that their compiler is known to miscompile, the report of a
-// failure names that line first.
+// If the learner's code has a co_await inside braces, the report of a leak names that line first.
 #include <grader/course/syntax/awaits.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/miscompiles.hpp>
@@ -14,21 +13,16 @@
 namespace grader::miscompiles_test {
 namespace {
 
-// Lists the miscompiled constructs in a coroutine with this body. For example, "b2t3" means a
-// co_await inside braces at line 2, and a temporary in an awaited call at line 3.
-std::string traps_in(const std::string& body) {
-  std::string words;
-  for (const AwaitTrap& trap : await_traps("Task<> work() {\n" + body + "\n}\n"))
-    words += (trap.kind == AwaitTrap::Kind::in_braces ? "b" : "t") + std::to_string(trap.line);
-  return words;
+using Lines = std::vector<unsigned>;
+
+// The body begins at line 2.
+Lines found_in(const std::string& body) {
+  return awaits_in_braces("Task<> work() {\n" + body + "\n}\n");
 }
 
-std::string report_with(const std::string& compiler, const std::string& version, Verdict verdict) {
+std::string report_with(const std::string& code, Verdict verdict) {
   const CourseFixture fixture;
-  fixture.folder.write("labs/01-ownership/src/box.hpp", "\nBeat beat{key, co_await ttl()};\n");
-  fixture.folder.write("build/plain/CMakeFiles/3.25.1/CMakeCXXCompiler.cmake",
-                       "set(CMAKE_CXX_COMPILER_ID \"" + compiler +
-                           "\")\nset(CMAKE_CXX_COMPILER_VERSION \"" + version + "\")\n");
+  fixture.folder.write("labs/01-ownership/src/box.hpp", "\n" + code + "\n");
   const Course course = fixture.load();
   RunResult run;
   run.labs.emplace_back().id = "01";
@@ -38,8 +32,8 @@ std::string report_with(const std::string& compiler, const std::string& version,
   test.id = "1a.01";
   test.task = "1a";
   test.verdict = verdict;
-  test.message = "It crashed.";
-  note_miscompiles(course, Sanitize::none, run);
+  test.message = "It failed.";
+  note_miscompiles(course, run);
   ReportOptions options;
   options.is_plain = true;
   return text_report(run, course, options);
@@ -48,29 +42,22 @@ std::string report_with(const std::string& compiler, const std::string& version,
 }  // namespace
 
 TEST_CASE("miscompiles: a co_await in an initializer's braces is found, and none in a block's") {
-  CHECK(traps_in("Beat beat{key, start, co_await ttl()};") == "b2");
-  CHECK(traps_in("Beat beat = {\n  {key},\n  1 + twice(co_await ttl())};") == "b4");
-  CHECK(traps_in("co_return Beat{.key = key, .ttl = co_await(ttl())};") == "b2");
-  CHECK(traps_in("if (late) { co_await ttl(); }").empty());
-  CHECK(traps_in("Job job{[]() -> Task<> { co_await ttl(); }};").empty());
-  CHECK(traps_in("// Beat beat{co_await ttl()};\nsay(\"{co_await ttl()}\");").empty());
+  CHECK(found_in("Beat beat{key, start, co_await ttl()};") == Lines{2});
+  CHECK(found_in("Beat beat = {\n  {key},\n  1 + twice(co_await ttl())};") == Lines{4});
+  CHECK(found_in("co_return Beat{.key = key, .ttl = co_await(ttl())};") == Lines{2});
+  CHECK(found_in("if (late) { co_await ttl(); }").empty());
+  CHECK(found_in("Job job{[]() -> Task<> { co_await ttl(); }};").empty());
+  CHECK(found_in("// Beat beat{co_await ttl()};\nsay(\"{co_await ttl()}\");").empty());
 }
 
-TEST_CASE("miscompiles: a temporary in an awaited call is found, and no named value") {
-  CHECK(traps_in("co_await ask(Beat{key});") == "t2");
-  CHECK(traps_in("co_await run(\n[job = std::move(job)] { job(); });") == "t3");
-  CHECK(traps_in("Beat beat{key};\nco_await ask(beat, Options{});").empty());
-  CHECK(traps_in("co_await insist([&] { return ask(Beat{key}); });").empty());
-}
-
-TEST_CASE("miscompiles: only GCC 12 is blamed, before the failure of a test that has run") {
-  const std::string report = report_with("GNU", "12.2.0", Verdict::crash);
-  REQUIRE(has(report, "It crashed."));
-  CHECK(report.find("GCC 12") < report.find("It crashed."));
-  CHECK(has(report, "labs/01-ownership/src/box.hpp:2"));
-  CHECK_FALSE(has(report_with("GNU", "13.1.0", Verdict::crash), "GCC 12"));
-  CHECK_FALSE(has(report_with("Clang", "12.0.1", Verdict::crash), "GCC 12"));
-  CHECK_FALSE(has(report_with("GNU", "12.2.0", Verdict::build), "GCC 12"));
+TEST_CASE("miscompiles: the line is named before a leak, and before no other failure") {
+  const std::string code = "Beat beat{key, co_await ttl()};";
+  const std::string place = "labs/01-ownership/src/box.hpp:2";
+  const std::string report = report_with(code, Verdict::leak);
+  REQUIRE(has(report, "It failed."));
+  CHECK(report.find(place) < report.find("It failed."));
+  CHECK_FALSE(has(report_with(code, Verdict::crash), place));
+  CHECK_FALSE(has(report_with("co_await ask(Beat{key});", Verdict::leak), place));
 }
 
 }  // namespace grader::miscompiles_test
