@@ -26,10 +26,12 @@ bool extends_a_library(const std::string& text) {
 
 // GCC: "call of overloaded 'name(int)' is ambiguous". Clang: "call to 'name' is ambiguous".
 // Both: "reference to 'name' is ambiguous". The quotation marks depend on the locale.
+// Inside a template, GCC ends the line with an option's name.
 std::string ambiguous_name_in(const std::string& line) {
   static constexpr std::string_view letters =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
-  if (!line.ends_with(" is ambiguous")) return "";
+  if (!line.ends_with(" is ambiguous") && !line.ends_with(" is ambiguous [-Wtemplate-body]"))
+    return "";
   for (const std::string_view opening :
        {"error: call of overloaded ", "error: call to ", "error: reference to "}) {
     const std::size_t at = line.find(opening);
