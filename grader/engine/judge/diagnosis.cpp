@@ -21,7 +21,7 @@ namespace {
 constexpr int shown_warnings_max = 3;
 
 // Explains a failed assertion of libstdc++, or returns "" for any other line. An example of `line`:
-// "/usr/include/c++/12/optional:477: ...: Assertion 'this->_M_is_engaged()' failed."
+// "/usr/include/c++/16/optional:1251: ...: Assertion 'this->_M_is_engaged()' failed."
 std::string library_sentence(const std::string& line) {
   const std::size_t at = line.rfind("Assertion '");
   if (at == std::string::npos || !has(line, "/c++/")) return "";

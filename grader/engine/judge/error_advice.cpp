@@ -54,7 +54,9 @@ constexpr std::array error_kinds = {
     ErrorKind{"cause.semicolon", "^expected (',' or )?';'|^expected initializer before"},
     ErrorKind{"cause.capture", "is not captured|cannot be implicitly captured"},
     ErrorKind{"cause.typename", "(need|missing) 'typename'"},
-    ErrorKind{"cause.undeclared", "was not declared in this scope|undeclared identifier"},
+    ErrorKind{"cause.undeclared",
+              "was not declared in this scope|undeclared identifier|"
+              "so a declaration of .* must be available"},
     ErrorKind{"cause.member", "no member named"},
     ErrorKind{"cause.arguments", "too (few|many) arguments|no matching (member )?function"},
 };

@@ -133,7 +133,7 @@ std::vector<const Diagnostic*> helpful_notes(const ErrorReport& report, const fs
   std::vector<const Diagnostic*> helpful;
   for (const Diagnostic& note : report.notes) {
     const Place place = place_of(note, root);
-    // Newer versions of GCC first count the candidates, which would take the place of one.
+    // GCC first counts the candidates, which would take the place of one.
     const bool is_count = note.sentence.starts_with("there ") && has(note.sentence, " candidate");
     if (place.owner == Owner::system || is_count) continue;
     if (!helpful.empty() && is_same(place_of(*helpful.back(), root), place))
