@@ -38,8 +38,7 @@ struct TransactionOptions {
   Executor* background = nullptr;
 };
 
-// The constructor is there for GCC 12: it destroys a temporary aggregate twice that stands among
-// the arguments of an awaited call.
+// The keys that a scan reads. Range() is all keys, from the first to the last.
 struct Range {
   static constexpr std::size_t no_limit = std::numeric_limits<std::size_t>::max();
 
