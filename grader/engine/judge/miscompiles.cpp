@@ -28,17 +28,17 @@ std::string caution_about(const Course& course, const Task& task) {
   return "";
 }
 
-bool has_leaked(const TestResult& test) { return test.verdict == Verdict::leak; }
+bool is_leak_verdict(const TestResult& test) { return test.verdict == Verdict::leak; }
 
 }  // namespace
 
 void note_miscompiles(const Course& course, RunResult& run) {
   for (LabResult& lab : run.labs) {
     for (TaskResult& task : lab.tasks) {
-      if (std::ranges::none_of(task.tests, has_leaked)) continue;
+      if (std::ranges::none_of(task.tests, is_leak_verdict)) continue;
       const std::string caution = caution_about(course, *course.task(task.id));
       for (TestResult& test : task.tests)
-        if (has_leaked(test)) test.caution = caution;
+        if (is_leak_verdict(test)) test.caution = caution;
     }
   }
 }
