@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Builds the book as a site in build/site/dist, and serves it on loopback. It needs Node.js 18 or newer, with npm."""
+"""Builds the book as a site in build/site/dist, and serves it on loopback. It needs Node.js 26 or newer, with npm."""
 
 import argparse
 import functools
@@ -20,6 +20,7 @@ sys.dont_write_bytecode = True
 import contents  # noqa: E402
 import drawings  # noqa: E402
 import game  # noqa: E402
+import nodejs  # noqa: E402
 import pages  # noqa: E402
 import previews  # noqa: E402
 
@@ -95,8 +96,8 @@ def main() -> None:
                        help="only build, for a public address; the previews of links need it")
     options = parser.parse_args()
     base = urlsplit(options.address).path if options.address else options.base
-    if not shutil.which("npm"):
-        sys.exit("The site needs Node.js 18 or newer, with npm. Install the package npm, and run this again.")
+    if missing := nodejs.what_is_missing("npm"):
+        sys.exit(f"The site was not built: {missing}. Get it from nodejs.org or conda-forge, and run this again.")
     try:
         build(f"/{(base or '').strip('/')}/".replace("//", "/"), options.address)
         if base is None:

@@ -5,6 +5,7 @@
 
 import fcntl
 import os
+import runpy
 import shlex
 import shutil
 import subprocess
@@ -121,9 +122,14 @@ def copy_course(root):
 
 @pytest.fixture(scope="session")
 def need():
-    """Returns the path of the first of these commands that is installed, or skips the test."""
+    """Returns the path of the first of these commands that is installed, or skips the test. The commands node and npm
+    count only if Node.js is new enough.
+    """
 
     def find(*commands):
+        if commands[0] in ("node", "npm"):
+            if missing := runpy.run_path(str(ROOT / "grader/site/nodejs.py"))["what_is_missing"](commands[0]):
+                pytest.skip(missing)
         return next(filter(None, map(shutil.which, commands)), None) or pytest.skip(f"there is no {commands[0]} here")
 
     return find

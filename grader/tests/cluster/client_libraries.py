@@ -40,8 +40,6 @@ def go_module(run, need, folder):
 
 def npm_modules(run, need):
     """Returns the folder with the npm packages ioredis and redis (node-redis)."""
-    if int(run(need("node"), "-p", "parseInt(process.versions.node)").stdout) < 20:
-        pytest.skip("npm's redis and ioredis need Node.js 20")
     if run(need("npm"), "install", "--prefix", CLIENTS, "--ignore-scripts", "--no-audit", "--prefer-offline",
            "redis@6", "ioredis@6", status=None).returncode != 0:
         pytest.skip("npm cannot install redis and ioredis")
