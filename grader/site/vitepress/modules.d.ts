@@ -3,6 +3,7 @@
 
 // Minimal declarations of the modules that the site's scripts import. They let ./test type-check the scripts without
 // installing VitePress.
+declare module "*.css";
 declare module "mermaid";
 declare module "node:process";
 declare module "vitepress";

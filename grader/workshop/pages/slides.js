@@ -155,7 +155,7 @@ async function showJoinLine() {
 if (byId("join")) showJoinLine();
 
 /** @type {(element: Element) => Run} */
-const runOf = (element) => runs[/** @type {keyof runs} */ (element.getAttribute("data-run"))];
+const runOf = (element) => runs[/** @type {keyof typeof runs} */ (element.getAttribute("data-run"))];
 
 for (const [i, bug] of bugs.entries()) {
   bug.lastElementChild?.before(drawRun(runOf(bug)));
