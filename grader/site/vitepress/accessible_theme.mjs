@@ -7,6 +7,8 @@
 
 /** @type {Record<string, [RegExp, string][]>} */
 const corrections = {
+  // The button's name is then its visible text, with the shortcut. A phone shows no text, and falls back on the title.
+  "VPNavBarSearchButton.vue": [[/:aria-label=/, ":title="]],
   "VPSidebarItem.vue": [
     [/class="caret"[^>]*>/, 'class="caret">'],
     [/:role="itemRole"/, '$& :aria-expanded="item.items && !collapsed"'],
