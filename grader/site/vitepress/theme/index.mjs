@@ -8,6 +8,8 @@ import "./colours.css";
 import "./site.css";
 
 const smallestScale = 0.65; // a diagram shrinks to this scale at most, and scrolls if it is still too wide
+const boxes = { minNodeWidth: 0, wrappingWidth: 200 }; // as wide as their labels, which wrap only if they are long
+const sizes = { flowchart: boxes, state: boxes, themeVariables: { fontSize: "16px" } }; // the dark theme has 14px
 let diagramsDrawn = 0;
 
 /**
@@ -24,20 +26,22 @@ const Diagram = {
   /** @param {{source: string}} props */
   setup(props) {
     const { isDark } = useData();
-    const picture = ref("");
+    const picture = ref({ svg: "", width: 0 });
     async function draw() {
       const { default: mermaid } = await import("mermaid");
-      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? "dark" : "neutral" });
+      mermaid.initialize({ theme: isDark.value ? "dark" : "neutral", ...sizes });
       const source = fitted(decodeURIComponent(props.source));
-      picture.value = (await mermaid.render(`diagram-${++diagramsDrawn}`, source)).svg;
+      const { svg, width } = await mermaid.render(`diagram-${++diagramsDrawn}`, source);
+      // Mermaid's role "img" would hide the labels from screen readers.
+      picture.value = { svg: svg.replace('role="img"', 'role="graphics-document document"'), width };
     }
     onMounted(draw);
     watch(isDark, draw);
     return () => {
-      const width = Number(picture.value.match(/max-width: ([\d.]+)px/)?.[1] ?? 0);
+      const { svg, width } = picture.value;
       const style = { "--legible": `${width * smallestScale}px` };
       const forKeyboard = { tabindex: 0, role: "group", "aria-label": "Diagram" }; // the arrow keys scroll it
-      return h("div", { class: "diagram", style, ...forKeyboard, innerHTML: picture.value });
+      return h("div", { class: "diagram", style, ...forKeyboard, innerHTML: svg });
     };
   },
 };
