@@ -125,6 +125,11 @@ def test_a_phone_plays_the_game_from_a_room(audit, room):
     audit(dict(name="game", url=f"http://127.0.0.1:{room.port}/game/#level=1", taps=taps, text="both won term 1"))
 
 
+def test_the_names_of_break_rafts_messages_have_their_visible_words(audit, site):
+    url = site.break_raft("--script", "campaign 1; deliver 1 2; deliver 2 1; beat 1;")
+    audit(dict(name="messages", url=url, taps=["#board .message[data-with^='1 3']", "#queue button"], text="term 1"))
+
+
 def test_live(audit, room, live_programs):
     live = room.start(room.folder(), "live", "--program", WORK / "live", "--port", 0, "3b")
     port = int(until(lambda: re.search(r"1:(\d+)", live.printed()))[1])

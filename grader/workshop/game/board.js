@@ -3,7 +3,7 @@
 
 // Draws one frame: the nodes in a ring, and on each link the oldest message in flight, or the selected one. A tap
 // selects a node or a message, and a second tap delivers the message.
-import { icon, onLinkOf, operandsOf, sentenceOf, tokenOf } from "./parts.js";
+import { icon, onLinkOf, operandsOf, sentenceOf, tokenOf, wordOf } from "./parts.js";
 import { button, byId, html, say, svg } from "./shell.js";
 import { isOldLeader, majorityOf } from "./view.js";
 
@@ -116,13 +116,14 @@ function drawNode(ring, frame, node, selected, harm) {
 function drawMessage(ring, { messages }, message, selected, before) {
   const count = onLinkOf(messages, message).length;
   const operands = operandsOf(messages, message);
-  const face = [tokenOf(message), count > 1 ? html("small", {}, `+${count - 1}`) : ""];
+  const more = count > 1 ? `+${count - 1}` : "";
+  const face = [tokenOf(message), more && html("small", {}, more)];
   const made = operands === selected
     ? button("move", `deliver ${operands}`, "message", ...face)
     : button("select", operands, "message", ...face);
   made.title = `n${message.from} → n${message.to}: ${sentenceOf(message)}`;
   made.setAttribute("aria-pressed", String(operands === selected));
-  made.setAttribute("aria-label", made.title);
+  made.setAttribute("aria-label", `${wordOf(message)}${more && ` ${more}`}, ${made.title}`);
   Object.assign(made.style, ring.style(ring.message(message)));
   if (before && !before.messages.some(({ text }) => text === message.text)) {
     const delay = before.fates.length > 0 ? flightMs : 0;

@@ -3,7 +3,7 @@
 
 // The buttons that make moves. A move is one command of a script.
 import { isTask } from "./levels.js";
-import { icon, onLinkOf, operandsOf, sentenceOf, tokenOf } from "./parts.js";
+import { icon, onLinkOf, operandsOf, sentenceOf, tokenOf, wordOf } from "./parts.js";
 import { button, html, say } from "./shell.js";
 
 /** @import {Position} from "./position.js" */
@@ -46,7 +46,7 @@ function drawQueue({ view: { now: { messages } } }, selected) {
     const term = say("node.term", message.term);
     const made = button("select", operandsOf(messages, message), "", tokenOf(message), html("small", {}, term));
     made.title = `${sentenceOf(message)} (${term})`;
-    made.setAttribute("aria-label", made.title);
+    made.setAttribute("aria-label", `${wordOf(message)}, ${term}: ${sentenceOf(message)}`);
     made.setAttribute("aria-pressed", String(message === chosen));
     return made;
   }))];

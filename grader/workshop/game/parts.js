@@ -32,12 +32,16 @@ function kindOf({ type, granted, entries }) {
   return type.includes("Vote") ? "ask" : "other";
 }
 
+/** The word on a message's token. A button's name begins with what the button shows, for users of voice control.
+ * @param {Message} message */
+export const wordOf = (message) => say(`token.${kindOf(message)}`);
+
 /** @param {Message} message */
 export function tokenOf(message) {
   const kind = kindOf(message);
   const marks = { ask: "?", yes: "✓", no: "✕", entries: "+", heartbeat: "♥\ufe0e", stored: "✓", rejected: "✕", other: "…" };
   return html("span", { class: `token ${kind}`, "aria-hidden": true },
-    html("b", {}, marks[kind]), html("i", {}, say(`token.${kind}`)));
+    html("b", {}, marks[kind]), html("i", {}, wordOf(message)));
 }
 
 /** @param {Message} message */
