@@ -13,7 +13,8 @@
 #                           succeeds, the variable patina_grader holds the program's path
 #   patina_help             prints ./grade --help before the grader is built
 #   patina_lock             waits for any other ./grade or ./test that is installing or building
-#   patina_install          installs the packages in packages.txt, or prints the command that does (exit 75)
+#   patina_install          checks the compiler and CMake, and installs the packages in packages.txt, or says how
+#                           to get them (exit 75)
 #   patina_build TARGET     configures build/grader if necessary, and builds TARGET (exit 70 on failure)
 #
 # These scripts use only POSIX sh and Debian's essential packages (coreutils, diffutils, findutils, grep, sed,
@@ -84,6 +85,8 @@ patina_lock() {
 
 # shellcheck source=grader/cmake/language.sh
 . "$PATINA_ROOT/grader/cmake/language.sh"
+# shellcheck source=grader/cmake/toolchain.sh
+. "$PATINA_ROOT/grader/cmake/toolchain.sh"
 # shellcheck source=grader/cmake/examine.sh
 . "$PATINA_ROOT/grader/cmake/examine.sh"
 # shellcheck source=grader/cmake/inputs.sh

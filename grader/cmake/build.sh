@@ -47,6 +47,9 @@ patina_forget_unusable_builds() {
   for cache in "$PATINA_ROOT"/build/*/CMakeCache.txt; do
     [ ! -f "$cache" ] || patina_is_usable "$cache" || rm -rf "${cache%/*}"
   done
+  for cache in "$PATINA_ROOT"/build/*/build/*/CMakeCache.txt; do  # the grader's copies of the course, such as judge/
+    ! patina_is_outdated "$cache" || rm -rf "${cache%/*}"
+  done
 }
 
 patina_configure() {

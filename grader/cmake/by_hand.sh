@@ -4,7 +4,7 @@
 
 # Lets by_hand.cmake call the shell functions of ./grade and ./test. It installs nothing.
 #
-#   by_hand.sh compiler [CXX]     prints the compiler if it is not the default; fails if packages are missing
+#   by_hand.sh compiler [CXX]     prints the compiler if it is not the default; fails if tools or packages are missing
 #   by_hand.sh build CXX FOLDER   builds the grader and `patina`, and links them into the folder
 #   by_hand.sh stages             prints the quick stages
 #   by_hand.sh test CXX STAGE     runs one stage
@@ -22,6 +22,7 @@ patina_examine
 
 case $1 in
   compiler)
+    patina_find_toolchain || exit 75
     missing=$(patina_missing debian needed)
     [ -z "$missing" ] || patina_fail 75 "Missing, by Debian's names: $missing"
     echo "${CXX:-}" ;;

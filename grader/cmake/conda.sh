@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Creates and uses the course's own conda environment, for machines whose packages are missing or too old. Part of
-# bootstrap.sh.
+# Creates and uses the course's own conda environment, for machines whose toolchain or packages are missing or too old.
+# Part of bootstrap.sh.
 #
 # Interface:
 #   patina_use_conda     puts the environment first in PATH and sets CXX; false if there is none
@@ -11,11 +11,23 @@
 #
 # Invariant: the file .complete holds the path at which the environment was fully created. An environment whose creation
 # was interrupted is not used. Neither is one that was moved or copied, because its programs have the old path built in.
+# Nor is one whose compiler or CMake is too old.
 
 patina_conda=$PATINA_ROOT/build/.conda
 
+patina_is_conda_outdated() {  # conda-meta has a file NAME-VERSION-BUILD.json for each package
+  for patina_name in 'gxx-1[0-5].' 'cmake-3.' 'cmake-4.[0-3].'; do
+    # shellcheck disable=SC2231  # $patina_name is a pattern
+    for patina_record in "$patina_conda"/conda-meta/$patina_name*; do
+      [ ! -e "$patina_record" ] || return 0
+    done
+  done
+  return 1
+}
+
 patina_use_conda() {
   [ -f "$patina_conda/.complete" ] && [ "$(cat "$patina_conda/.complete")" = "$patina_conda" ] || return 1
+  ! patina_is_conda_outdated || return 1
   PATH=$patina_conda/bin:${PATH#"$patina_conda/bin:"}
   CXX=$patina_conda/bin/g++
   export PATH CXX
@@ -31,13 +43,16 @@ patina_find_conda() {
 }
 
 patina_offer_conda() {
-  [ ! -f "$patina_conda/.complete" ] ||
+  if patina_is_conda_outdated; then
+    patina_say "The environment in build/.conda has an older compiler or CMake, and has to be created again."
+  elif [ -f "$patina_conda/.complete" ]; then
     patina_say "The environment in build/.conda was created at another path, and does not work here."
+  fi
   if ! patina_find_conda >/dev/null; then
     patina_say "Without root: install micromamba, and ./grade gets its tools from conda-forge (docs/install.md)."
     return 1
   fi
-  patina_say "Without root, Patina can get its compiler and libraries from conda-forge, into build/.conda" \
+  patina_say "Without root, Patina can get its toolchain and libraries from conda-forge, into build/.conda" \
              "(about 300 MB to download, 2 GB on disk):" "" "  PATINA_INSTALL=conda ./grade" ""
   patina_ask "Get them from conda-forge now?" && patina_make_conda
 }
@@ -52,7 +67,7 @@ patina_make_conda() {
   patina_say "Creating the environment in build/.conda with ${manager##*/}."
   rm -rf "$patina_conda"
   # Use `create`, whose options are the same in micromamba, mamba and conda. The options of `env create` differ.
-  sed -n '/^dependencies:/,$s/^ *- //p' "$PATINA_ROOT/environment.yml" | tr -d ' \r' |
+  sed -n '/^dependencies:/,$s/^ *- //p' "$PATINA_ROOT/grader/cmake/environment.yml" | tr -d ' \r' |
     xargs "$manager" create --yes --prefix "$patina_conda" --override-channels --channel conda-forge >&2 9>&- ||
     patina_fail 75 "" "The environment could not be created. Fix what ${manager##*/} says above, then start again."
   # Delete the existing builds, because they were not made with the new environment's compiler.

@@ -3,7 +3,8 @@
 # Copyright The Patina Authors
 
 # For machines without network: writes an apt repository with every package that ./grade would install on them, and
-# a script that installs from it (stick_install.sh). Installs nothing here, and needs no root.
+# a script that installs from it (stick_install.sh). Installs nothing here, and needs no root. Those machines must
+# already have GCC 16 and CMake 4.4.
 #
 #   sh grader/cmake/download.sh FOLDER     on the release of Debian or Ubuntu that those machines have
 set -eu
@@ -23,7 +24,6 @@ cd "$work"
 on_bare_system() { "$@" -o Dir::State::status=/dev/null -o Dir::Cache="$work" -o APT::Sandbox::User=root; }
 
 patina_needs debian | sed -n -e '/ -$/d' -e '/^advised /d' -e 's/.* //p' >names
-[ "$(patina_release)" != jammy ] || echo g++-12 >>names  # patina_choose_compiler needs it on Ubuntu 22.04
 on_bare_system xargs apt-get install --no-remove --simulate --no-install-recommends <names >plan ||
   patina_fail 75 "$(cat plan)" "apt cannot find the packages. Type sudo apt-get update, then start again."
 on_bare_system apt-cache dumpavail >available

@@ -12,6 +12,7 @@
 #   patina_is_same_system   was build/ created on the current release of the operating system?
 #
 # Ensures: once build/grader exists, CXX is the compiler that built it, so that all of build/ uses the same compiler.
+# A build/grader that an older toolchain made does not count.
 
 patina_examine() {
   patina_examine_owner
@@ -71,19 +72,6 @@ patina_examine_room() {
 
 patina_compiler_of() { sed -n 's/^CMAKE_CXX_COMPILER:[A-Z]*=//p' "$1" 2>/dev/null || :; }  # $1 is a CMakeCache.txt
 
-# Prints the compiler's kind and major version, such as "g++ 12" or "clang 16", from its predefined macros.
-patina_kind_of() {  # $1 is a compiler, possibly followed by options
-  # shellcheck disable=SC2086  # $1 must be split into the compiler and its options
-  printf '#ifdef __clang__\nPATINA clang __clang_major__\n#else\nPATINA g++ __GNUC__\n#endif\n' |
-    $1 -E -x c++ - 2>/dev/null | sed -n 's/^PATINA //p'
-}
-
-patina_is_new_enough() {  # $1 is a compiler
-  case $(patina_kind_of "$1") in
-    'g++ '[0-9] | 'g++ 1'[01] | 'clang '[0-9] | 'clang 1'[0-5] | '') return 1 ;;
-  esac
-}
-
 # Comparing the resolved paths is not enough: if ccache wraps the compilers, g++ and clang++ are both symlinks to
 # ccache. So this also compares the results of patina_kind_of.
 patina_is_same_compiler() {
@@ -93,12 +81,12 @@ patina_is_same_compiler() {
 
 patina_examine_cxx() {
   cached=$(patina_compiler_of "$patina_build_folder/CMakeCache.txt")
-  [ -x "$cached" ] || cached=
+  { [ -x "$cached" ] && ! patina_is_outdated "$patina_build_folder/CMakeCache.txt"; } || cached=
   # A copied course may have cached the conda compiler of the clone that it was copied from. Ignore that compiler.
   case $cached in */build/.conda/*) [ "$cached" = "${CXX:-}" ] || cached= ;; esac
   if [ -n "${CXX:-}" ] && [ -z "$cached" ] && ! patina_is_new_enough "$CXX"; then
     kind=$(patina_kind_of "$CXX")
-    patina_fail 75 "CXX is $CXX, which is ${kind:-no C++ compiler}: Patina needs g++ 12 or clang 16, or newer." \
+    patina_fail 75 "CXX is $CXX, which is ${kind:-no C++ compiler}: Patina needs g++ 16 or clang 16, or newer." \
                    "Type this to build with the system's g++, or set CXX to a newer one; then start again:" \
                    "" "  unset CXX"
   fi
@@ -112,10 +100,11 @@ patina_examine_cxx() {
 }
 
 # A build folder records its own path and its compiler. So it has to be recreated after the course was moved or copied,
-# or after the compiler was removed. A build folder that was created at this path for another source tree is kept.
+# after the compiler was removed, or if its toolchain is too old. A build folder that was created at this path for
+# another source tree is kept.
 patina_is_usable() {
   if grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$PATINA_ROOT" "$1"; then
-    [ -x "$(patina_compiler_of "$1")" ]
+    [ -x "$(patina_compiler_of "$1")" ] && ! patina_is_outdated "$1"
   else
     grep -qxF "CMAKE_CACHEFILE_DIR:INTERNAL=${1%/*}" "$1"
   fi

@@ -4,9 +4,8 @@
 # Installs missing packages, or prints the command that installs them. Part of bootstrap.sh.
 #
 # Interface:
-#   patina_install       installs missing packages with apt-get, after asking if the user is not root. If that is not
-#                        possible, it offers conda-forge. It also chooses the compiler, and exports CXX if that is not
-#                        plain g++
+#   patina_install       checks the toolchain, and then installs missing packages with apt-get, after asking if the user
+#                        is not root. If the toolchain is too old, or if the packages cannot be had, it offers conda-forge
 #   patina_require_asio  does the same for asio, which the demo and the workshop room need (exit 75 if it stays missing)
 #   patina_require_toml  does the same for toml++, which the demo needs
 #
@@ -110,6 +109,7 @@ patina_require() {
                                        "  micromamba install -p $patina_conda -c conda-forge $4"
   patina_examine_owner
   patina_lock
+  patina_examine_cxx
   patina_needs debian | grep -qxF "wanted header:$2 -" || patina_install
   if ! "$1"; then
     patina_say "This command needs $3, which this system lacks. The labs and their tests work without it."
@@ -120,12 +120,18 @@ patina_require() {
 
 patina_install() {
   ! patina_use_conda || return 0
-  if patina_finds_command apt-get && [ ! -d "$(dirname -- "$(command -v "${CXX:-g++}")")/../conda-meta" ]; then
+  if ! patina_find_toolchain; then
+    patina_offer_conda || patina_fail 75 "Patina cannot be built without them. Get them, then start again."
+    return 0
+  fi
+  if [ -d "$(dirname -- "$(command -v "${CXX:-g++}")")/../conda-meta" ]; then
+    patina_name_what_is_missing 'needed wanted'  # conda's compiler does not see what apt installs
+  elif patina_finds_command apt-get; then
     missing=$(patina_missing debian 'needed faster wanted')
     [ -z "$missing" ] || patina_install_by_apt || patina_do_without_optional
   else
-    patina_name_what_is_missing
-  fi && patina_choose_compiler && patina_examine_cmake || patina_offer_conda ||
+    patina_name_what_is_missing 'needed faster wanted'
+  fi || patina_offer_conda ||
     patina_fail 75 "Patina cannot be built without these packages. Install them, then start again."
 }
 
@@ -201,13 +207,13 @@ patina_apt() {
   )
 }
 
-patina_name_what_is_missing() {
+patina_name_what_is_missing() {  # $1 lists the kinds to check
   if command -v dnf >/dev/null; then column=fedora command="sudo dnf install"
   elif command -v pacman >/dev/null; then column=arch command="sudo pacman -S --needed"
   elif command -v zypper >/dev/null; then column=opensuse command="sudo zypper install"
   else column=debian command=
   fi
-  missing=$(patina_missing "$column" 'needed faster wanted')
+  missing=$(patina_missing "$column" "$1")
   [ -n "$missing" ] || return 0
   if [ -n "$command" ]; then
     patina_say "Some packages are not on this machine yet. This command installs them:" "" "  $command ${missing% }" ""
@@ -215,27 +221,4 @@ patina_name_what_is_missing() {
     patina_say "Some packages are not on this machine yet. Debian calls them: ${missing% }."
   fi
   [ -z "$(patina_missing "$column" needed)" ] && patina_say "Going on without the optional packages."
-}
-
-# On Ubuntu 22.04, g++ is version 11. A newer version is installed next to it, under a name such as g++-12.
-patina_choose_compiler() {
-  [ -z "${CXX:-}" ] || return 0
-  for compiler in g++ g++-16 g++-15 g++-14 g++-13 g++-12; do
-    version=$("$compiler" -dumpversion 2>/dev/null) || continue
-    [ "${version%%.*}" -ge 12 ] || continue
-    [ "$compiler" = g++ ] || { CXX=$compiler; export CXX; }
-    return 0
-  done
-  patina_say "Patina needs g++ 12 or newer; here it is $(g++ -dumpversion 2>/dev/null || echo missing)."
-  patina_finds_command apt-get && [ "${missing:-}" != g++-12 ] || return 1
-  missing=g++-12
-  patina_install_by_apt && patina_choose_compiler
-}
-
-patina_examine_cmake() {
-  version=$(cmake --version 2>/dev/null | sed -n 's/^cmake version //p')
-  case $version in 2.* | 3.?.* | 3.1?.* | 3.2[01].*)
-    patina_say "Patina needs CMake 3.22 or newer; here it is $version."
-    return 1 ;;
-  esac
 }

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# Installs what Patina needs from the folder that this script is in, without network. download.sh copies it there.
+# Installs Patina's packages from the folder that this script is in, without network. download.sh copies it there.
 # It removes nothing, and leaves the machine's package sources and lists alone.
 #
 #   sudo sh install.sh       shows what it would install and upgrade, and asks; with -y it does not ask
@@ -21,7 +21,7 @@ missing=
 while read -r name; do
   dpkg-query -s "$name" 2>/dev/null | grep -q '^Status: .* installed$' || missing="$missing $name"
 done <"$stick/names"
-[ -n "$missing" ] || { echo "This machine has all that Patina needs."; exit 0; }
+[ -n "$missing" ] || { echo "This machine has all of the stick's packages."; exit 0; }
 [ "$*" = -s ] || [ "$(id -u)" = 0 ] || fail "Installing needs root. Type: sudo sh '$0'"
 
 work=$(mktemp -d /tmp/patina-stick.XXXXXX)

@@ -31,7 +31,7 @@ def draw(root: Path, course: Path, into: Path) -> None:
     for folder in ("grader", "labs", "solutions"):
         shutil.rmtree(course / folder, ignore_errors=True)
         shutil.copytree(root / folder, course / folder)
-    for file in ("CMakeLists.txt", "CMakePresets.json", "environment.yml", "grade"):
+    for file in ("CMakeLists.txt", "CMakePresets.json", "grade"):
         shutil.copy2(root / file, course)
     shutil.rmtree(course / ".grader", ignore_errors=True)
     into.mkdir(parents=True)

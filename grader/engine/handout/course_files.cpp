@@ -26,7 +26,7 @@ bool is_in_place_of_course(const std::string& path) {
       R"(|^(\.(clang-format|clang-tidy|clangd|editorconfig|gitattributes|gitignore|ignore))"
       R"(|grade|test)"
       R"(|(AGENTS|CHANGELOG|CONTRIBUTING|README|README\.zh-CN)\.md|LICENSE|Containerfile)"
-      R"(|CMakeLists\.txt|CMakePresets\.json|environment\.yml)$)");
+      R"(|CMakeLists\.txt|CMakePresets\.json)$)");
   return place.occurs_in(path);
 }
 

@@ -20,7 +20,7 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
-constexpr int gcc_major_min = 12;
+constexpr int gcc_major_min = 16;
 constexpr int clang_major_min = 16;
 constexpr double disk_gigabytes_min = 5;
 constexpr double memory_gigabytes_min = 2;
@@ -92,7 +92,7 @@ Diagnosis pass(const char* id, std::string sentence) {
   return {id, Health::pass, std::move(sentence), ""};
 }
 
-Diagnosis check_compiler(const Ward& ward, const std::vector<Need>& needs) {
+Diagnosis check_compiler(const Ward& ward) {
   const auto outcome = ward.try_program(programs::version, {});
   std::istringstream words(outcome.last.output);
   std::string kind;
@@ -102,7 +102,7 @@ Diagnosis check_compiler(const Ward& ward, const std::vector<Need>& needs) {
   const bool is_new_enough = major >= (kind == "clang" ? clang_major_min : gcc_major_min);
   if (outcome.is_built && is_new_enough)
     return pass("compiler", say("doctor.compiler", ward.compiler(), kind, version));
-  const std::string remedy = install_command({needs.front().package});
+  const std::string remedy = "PATINA_INSTALL=conda ./grade";  // few systems have a package
   if (!outcome.is_built)
     return {"compiler", Health::fail,
             say("doctor.no-compiler", ward.compiler(), first_line(outcome.last.output)), remedy};
@@ -253,7 +253,7 @@ std::vector<Diagnosis> examine(const fs::path& root,
   };
   const Ward ward(root);
   const std::vector<std::string> asan = {"-fsanitize=address"};
-  tell(check_compiler(ward, needs));
+  tell(check_compiler(ward));
   tell(check_coroutines(ward));
   tell(check_libraries(ward, needs));
   tell(check_sanitizer(ward, needs, "asan", programs::use_after_free, asan, "heap-use-after-free"));

@@ -60,8 +60,7 @@ TEST_CASE("A course without a compiler is unfit, and the doctor says what to ins
     INFO(id);
     CHECK(diagnosis(diagnoses, id).health == Health::fail);
   }
-  CHECK(diagnosis(diagnoses, "compiler").remedy ==
-        install_command({load_needs(course.root())[0].package}));
+  CHECK(diagnosis(diagnoses, "compiler").remedy == "PATINA_INSTALL=conda ./grade");
   CHECK_FALSE(fs::exists(course.root() / ".grader/doctor"));
 }
 
@@ -77,7 +76,6 @@ TEST_CASE("A compiler whose sanitizers say nothing is unfit") {
 TEST_CASE("Every need has a kind, one way to be seen, and a package") {
   const auto needs = load_needs(PATINA_ROOT);
   REQUIRE(needs.size() > 5);
-  CHECK(needs[0].command == "g++");
   for (const Need& need : needs) {
     INFO(need.package);
     CHECK((need.kind == "needed" || need.kind == "faster" || need.kind == "wanted" ||

@@ -15,10 +15,10 @@ ESSENTIAL = ("sh cat chmod cmp comm cp cut date dirname env find flock grep head
 
 COMPILER = """
 case $1 in
-  -dumpversion) echo "${GCC:-12}" ;;
   -print-file-name=*) echo "$HOME/${1#*=}" ;;
   *) case $(cat):$0 in
-       *__GNUC__*) echo "PATINA g++ 12" ;;
+       *__GNUC__*.conda* | *__GNUC__*-16) echo "PATINA g++ 16" ;;
+       *__GNUC__*) echo "PATINA g++ ${GCC:-16}" ;;
        *toml.h*'#error'*.conda*) [ -z "$OLD_ENVIRONMENT" ] ;;
        *.conda*) ;;
        *cancellation_signal*) [ -z "$OLD_ASIO" ] ;;
@@ -29,8 +29,10 @@ esac
 """
 CMAKE = r"""
 case $1 in
-  --version) echo "cmake version ${CMAKE:-3.22.1}" ;;
+  --version) echo "cmake version ${CMAKE:-4.4.0}" ;;
   --preset)
+    mkdir -p build/grader/CMakeFiles/4 && : >build/grader/build.ninja
+    echo 'set(CMAKE_CXX_COMPILER_VERSION "16.1.0")' >build/grader/CMakeFiles/4/CMakeCXXCompiler.cmake
     printf 'CMAKE_HOME_DIRECTORY:INTERNAL=%s\nCMAKE_CXX_COMPILER:STRING=%s\n' "$PWD" "$(command -v "${CXX:-g++}")" \
       >build/grader/CMakeCache.txt ;;
   *) printf '#!/bin/sh\necho "built by %s"\n' "${CXX:-g++}" >"$2/$4" && chmod +x "$2/$4" ;;
@@ -46,18 +48,23 @@ case $* in *ccache*) exit 100 ;; install*) : >"$HOME/installed" ;; esac
 """
 
 
+def write(folder, files):
+    for name, text in files.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(text)
+
+
 class Machine:
     """A Debian that has every package, and a user without sudo."""
 
     def __init__(self, home, root, run):
         self.home, self.run, self.course = home, run, home / "course"
         shutil.copytree(root / "grader/cmake", self.course / "grader/cmake")
-        for file in ("grade", "environment.yml"):
-            shutil.copy(root / file, self.course)
+        shutil.copy(root / "grade", self.course)
         (home / "bin").mkdir()
         for name in ESSENTIAL:
             (home / "bin" / name).symlink_to(shutil.which(name))
-        for name in ("ninja", "make", "mold", "apt-cache"):
+        for name in ("addr2line", "ninja", "make", "mold", "apt-cache"):
             self.add(name, "")
         self.add("ccache", 'echo "$HOME/cache"')
         self.add("id", "echo 1000")
@@ -71,6 +78,18 @@ class Machine:
 
     def remove(self, name):
         (self.home / "bin" / name).unlink()
+
+    def add_build(self, folder, gcc, cmake):
+        """A build folder as an earlier version of the course has left it, with these versions of the tools."""
+        major, minor = cmake.split(".")
+        write(self.course / folder, {
+            "build.ninja": "",
+            "CMakeCache.txt": f"CMAKE_HOME_DIRECTORY:INTERNAL={(self.course / folder).parent.parent}\n"
+                              f"CMAKE_CXX_COMPILER:STRING={self.home}/bin/g++\n"
+                              f"CMAKE_CACHE_MAJOR_VERSION:INTERNAL={major}\n"
+                              f"CMAKE_CACHE_MINOR_VERSION:INTERNAL={minor}\n",
+            f"CMakeFiles/{cmake}/CMakeCXXCompiler.cmake": f'set(CMAKE_CXX_COMPILER_VERSION "{gcc}.2.0")\n'})
+        return self.course / folder / "CMakeFiles" / cmake
 
     def grade(self, *words, status=0, answer=None, **settings):
         env = {**dict.fromkeys(os.environ), "HOME": self.home, "PATH": self.home / "bin", **settings}
@@ -128,7 +147,7 @@ def test_fedora_is_told_of_the_sanitizers_libraries(machine):
     assert "sudo dnf install libasan libtsan\n" in said and "built by g++" in said
 
 
-@pytest.mark.parametrize("lack", [{"ABSENT": "fmt/format.h"}, {"GCC": "11"}, {"CMAKE": "3.16.3"}, {"OLD_ASIO": "1"}])
+@pytest.mark.parametrize("lack", [{"ABSENT": "fmt/format.h"}, {"GCC": "15"}, {"CMAKE": "4.3.4"}, {"OLD_ASIO": "1"}])
 def test_conda_is_offered_for_what_is_missing_or_too_old(machine, lack):
     assert "install micromamba" in machine.grade("demo", status=75, **lack)
     machine.add("micromamba", CONDA)
@@ -140,11 +159,67 @@ def test_conda_is_offered_for_what_is_missing_or_too_old(machine, lack):
 @pytest.mark.parametrize("manager", ["micromamba", "mamba", "conda"])
 def test_the_environment_is_made_once_and_only_with_consent(machine, manager):
     machine.add(manager, CONDA)
-    machine.grade(answer="n", status=75, GCC=11)
-    assert "/build/.conda/bin/g++" in machine.grade(answer="y", GCC=11)
-    assert "/build/.conda/bin/g++" in machine.grade(GCC=11)
+    machine.grade(answer="n", status=75, GCC=15)
+    assert "/build/.conda/bin/g++" in machine.grade(answer="y", GCC=15)
+    assert "/build/.conda/bin/g++" in machine.grade(GCC=15)
     [call] = (machine.home / "conda.log").read_text().splitlines()
-    assert "--override-channels --channel conda-forge gxx>=12" in call
+    assert "--override-channels --channel conda-forge gxx>=16" in call
+
+
+@pytest.mark.parametrize("versions, absent, found", [
+    ({"GCC": 15}, None, "Compiler: g++ 15\n  CMake: 4.4.0"),
+    ({"CMAKE": "3.31.6"}, None, "Compiler: g++ 16\n  CMake: 3.31.6"),
+    ({}, "g++", "Compiler: not installed"),
+    ({}, "cmake", "CMake: not installed"),
+], ids=["old g++", "old cmake", "no g++", "no cmake"])
+@pytest.mark.parametrize("command", ["list", "demo"])
+def test_apt_installs_nothing_without_the_toolchain(machine, command, versions, absent, found):
+    machine.add("id", "echo 0")
+    if absent:
+        machine.remove(absent)
+    said = machine.grade(command, status=75, ABSENT="toml++/toml.h", **versions)
+    assert "needs GCC 16 and CMake 4.4" in said and found in said and "install micromamba" in said
+    assert not (machine.home / "apt.log").exists()
+
+
+@pytest.mark.parametrize("versions", [{"GCC": 17}, {"CMAKE": "4.10.1"}, {"CMAKE": "5.0.0"}])
+def test_a_newer_toolchain_will_do(machine, versions):
+    assert "built by g++" in machine.grade(**versions)
+
+
+def test_gcc_16_is_found_beside_an_older_default(machine):
+    machine.add("g++-16", COMPILER)
+    assert "built by g++-16" in machine.grade(GCC=14)
+
+
+@pytest.mark.parametrize("gcc, cmake, stays", [(15, "4.4", False), (16, "4.3", False), (16, "4.10", True)])
+def test_builds_of_an_older_toolchain_are_made_again_and_the_work_stays(machine, gcc, cmake, stays):
+    """The programs were upgraded in place, so only CMake's records show what has made the builds."""
+    builds = [machine.add_build(f"build/{name}", gcc, cmake) for name in ("grader", "plain", "judge/build/plain")]
+    work = {"labs/box.hpp": "mine", ".grader/progress": "mine", "build/submit/patina-01.zip": "mine"}
+    write(machine.course, work)
+    assert "built by" in machine.grade()
+    assert [build.exists() for build in builds] == [stays] * 3
+    assert all((machine.course / name).exists() for name in work)
+
+
+def test_the_cached_compiler_is_dropped_if_it_is_too_old(machine):
+    machine.add_build("build/grader", 12, "3.25")
+    said = machine.grade(status=75, GCC=12)
+    assert "Compiler: g++ 12" in said and "CXX" not in said
+    machine.add("g++-16", COMPILER)
+    assert "built by g++-16" in machine.grade(GCC=12)
+
+
+@pytest.mark.parametrize("package", ["gxx-15.2.0-h0_7", "cmake-3.31.8-h0_0", "cmake-4.3.4-h0_0"])
+def test_an_environment_with_an_older_toolchain_is_not_used(machine, package):
+    machine.add("micromamba", CONDA)
+    machine.grade(PATINA_INSTALL="conda")
+    write(machine.course, {f"build/.conda/conda-meta/{package}.json": "", "grader/cmake/an update": ""})
+    machine.add_build("build/grader", 15, "4.3")
+    assert "has to be created again" in machine.grade(status=75, GCC=15)
+    assert "built by g++" in machine.grade()
+    assert "/build/.conda/bin/g++" in machine.grade(PATINA_INSTALL="conda")
 
 
 def test_what_the_systems_compiler_has_built_is_built_again(machine):

@@ -16,7 +16,7 @@ from course_files import LABS, copy_into, edit, write_script
 
 CMAKE = r"""
 if [ "$1" = --version ]; then
-  echo "cmake version 3.22.1"
+  echo "cmake version 4.4.0"
 elif [ "$1" = --preset ]; then
   mkdir -p build/grader
   printf 'CMAKE_HOME_DIRECTORY:INTERNAL=%s\nCMAKE_CXX_COMPILER:STRING=%s\n' \
@@ -92,7 +92,8 @@ def test_a_release_with_an_old_asio_has_all_but_the_demo(course):
         pytest.skip("this system names no release")
     release = course.type(". grader/cmake/install.sh; patina_release").strip()
     edit(course.folder / "grader/cmake/packages.txt", "^", f"{release} libasio-dev -\n")
-    assert "needs asio 1.22" in course.type("./grade demo", CXX="false")
+    write_script(course.home / "bin/finds-no-header", "grep -q __GNUC__ && echo PATINA g++ 16")
+    assert "needs asio 1.22" in course.type("./grade demo", CXX="finds-no-header")
     assert not (course.folder / "build/grader").exists()
     assert "as it was" in course.type("./grade run 1a")
 
@@ -144,7 +145,7 @@ def test_an_installed_grader_is_used_if_it_has_this_version(course):
 
 def test_an_old_compiler_stops_only_the_first_build(course):
     printed = course.type("./grade", CXX="old-clang++")
-    assert "needs g++ 12 or clang 16" in printed and "unset CXX" in printed
+    assert "needs g++ 16 or clang 16" in printed and "unset CXX" in printed
     # The g++ in PATH may be in the real course's build/.conda. The small course would not remember that compiler,
     # because ./grade ignores the conda of another copy. This wrapper gives g++ a path outside build/.conda.
     write_script(course.home / "bin/new-g++", 'exec g++ "$@"')
@@ -155,7 +156,7 @@ def test_an_old_compiler_stops_only_the_first_build(course):
 
 def test_compilers_behind_ccache_are_told_apart_by_their_names(course):
     write_script(course.home / "bin/any",
-                 'case ${0##*/} in *clang*) echo PATINA clang 16;; *) echo PATINA g++ 12; esac')
+                 'case ${0##*/} in *clang*) echo PATINA clang 16;; *) echo PATINA g++ 16; esac')
     for name in ("my-g++", "my-clang++"):
         (course.home / "bin" / name).symlink_to("any")
     assert "as it was" in course.type("./grade", CXX="my-g++")

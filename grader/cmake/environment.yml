@@ -1,16 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# The compiler and libraries from conda-forge, for any Linux and without root. ./grade offers to create this
-# environment in build/.conda when the system's packages will not do: see docs/install.md.
+# The toolchain and libraries from conda-forge, for any Linux and without root. ./grade offers to create this
+# environment in build/.conda when the system's toolchain or packages will not do: see docs/install.md.
+# The Containerfile creates it too.
 name: patina
 channels:
   - conda-forge
   - nodefaults
 dependencies:
-  - gxx >=12,<17
+  - gxx >=16,<17
   - binutils
-  - cmake >=3.22
+  - cmake >=4.4
   - ninja
   - ccache
   - mold
