@@ -5,7 +5,7 @@
 #
 # Interface:
 #   patina_install       checks the toolchain, and then installs missing packages with apt-get, after asking if the user
-#                        is not root. If the toolchain is too old, or if the packages cannot be had, it offers conda-forge
+#                        is not root. If the toolchain is too old, or the packages cannot be had, it offers conda-forge
 #   patina_require_asio  does the same for asio, which the demo and the workshop room need (exit 75 if it stays missing)
 #   patina_require_toml  does the same for toml++, which the demo needs
 #

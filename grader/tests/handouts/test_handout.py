@@ -183,7 +183,7 @@ def test_a_handout_is_enough_on_bare_debian(course, teach, run, scratch):
     teach("handout")
     correct(course)
     teach("handout again")
-    debian = BareRoot(run, scratch("handout-alone")).make("trixie")
+    debian = BareRoot(run, scratch("handout-alone")).make("trixie").add_toolchain()
     run("cp", "-R", "handout", "handout-2", debian.folder / "root", cwd=course.parent)
     mine = debian.folder / "root/handout"
     shutil.copy2(ROOT / "grade", mine)

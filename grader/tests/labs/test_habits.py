@@ -6,7 +6,6 @@ tests.
 """
 
 import pytest
-from bare_root import BareRoot
 from course_files import TASKS, TESTS, results_of
 from habits import helper_names, solve_with_habits
 
@@ -24,18 +23,6 @@ def course(root, copy_course):
     return solve_with_habits(copy_course(root / "build/habits"))
 
 
-@pytest.fixture(scope="module")
-def trixie(root, run, copy_course):
-    debian = BareRoot(run, root / "build/debian-trixie").make("trixie").share_compiler_cache()
-    solve_with_habits(copy_course(debian.folder / "habits"))
-    return debian
-
-
 @pytest.mark.parametrize("task", TASKS)
-def test_with_this_compiler(grade, course, task):
+def test_the_task_gets_all_points(grade, course, task):
     check_full(grade("run", task, "--base", "labs", "--format", "json", course=course, status=None), task)
-
-
-@pytest.mark.parametrize("task", TASKS)
-def test_with_gcc_14(trixie, task):
-    check_full(trixie.type(f"cd /habits && ./grade run {task} --base labs --format json", status=None), task)

@@ -24,6 +24,9 @@ def emulation(run, folder):
     for command in (f"{TRIPLET}-g++", "qemu-aarch64", "apt-get", "unshare"):
         if not shutil.which(command):
             pytest.skip(f"{command} is missing")
+    version = run(f"{TRIPLET}-g++", "-dumpversion").stdout.strip()
+    if int(version.split(".")[0]) < 16:
+        pytest.skip(f"{TRIPLET}-g++ is version {version}, and the course needs 16")
     (folder / "bin").mkdir(parents=True, exist_ok=True)
     sysroot = folder / "sysroot"
     namespace = private_binfmt(folder, sysroot)

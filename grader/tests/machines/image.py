@@ -9,14 +9,11 @@ import json
 import re
 import shlex
 import shutil
-from pathlib import Path
 
-import pytest
-from bare_root import BareRoot
+from bare_root import BareRoot, local_micromamba
 from course_files import ROOT
 
 DEV_CONTAINER = json.loads((ROOT / ".devcontainer/devcontainer.json").read_text())
-LOCAL_AUTHORITIES = Path("/usr/local/share/ca-certificates")
 
 
 def steps_up_to(target):
@@ -64,9 +61,7 @@ class Image:
 
     def start_from(self, base):
         if release := re.search(r"/debian:([a-z]+)", base):
-            self.root.make(release[1])
-            if LOCAL_AUTHORITIES.exists():  # this machine may reach the registries through a proxy
-                shutil.copytree(LOCAL_AUTHORITIES, self.folder / LOCAL_AUTHORITIES.relative_to("/"), dirs_exist_ok=True)
+            self.root.make(release[1]).trust_local_authorities()
 
     def copy(self, *words):
         target = self.folder / words[-1][1:]
@@ -75,7 +70,7 @@ class Image:
             shutil.copy(ROOT / "grader/cmake" / words[0], target)
         else:  # no image can be pulled without Docker or Podman, so copy this machine's micromamba instead
             assert re.fullmatch(r"--from=\S+/micromamba:\S+", words[0])
-            shutil.copy(shutil.which("micromamba") or pytest.skip("there is no micromamba here"), target)
+            shutil.copy(local_micromamba(), target)
 
     def mount(self, course, volume):
         """Adds the mounts. As in Docker and Podman, a new volume gets the owner and the mode of the image's folder."""

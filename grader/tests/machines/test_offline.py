@@ -102,6 +102,7 @@ def test_the_install_removes_nothing_and_announces_its_upgrades(laptop, record_p
 
 
 def test_a_guest_gets_a_verdict(laptop, copy_course):
+    laptop.add_toolchain()  # the guest has got it at home
     copy_course(laptop.folder / "evening")
     laptop.type(f"{INSTALL} -y && chown -R 1000:1000 /evening")
     assert "NOT_IMPLEMENTED" in laptop.type("cd /evening && ./grade run 1a", user="1000:1000", status=1).stdout

@@ -5,8 +5,13 @@
 
 import os
 import shutil
+from pathlib import Path
 
 import pytest
+from course_files import ROOT
+
+AUTHORITIES = "etc/ssl/certs/ca-certificates.crt"
+LOCAL_AUTHORITIES = "usr/local/share/ca-certificates"
 
 # A script that runs a command inside the root folder. It uses pivot_root, because after a plain chroot the kernel would
 # refuse to create the user namespace that judge mode's sandbox needs.
@@ -17,10 +22,14 @@ mount --rbind /dev "$1/dev"
 [ -z "$5" ] || mount --mkdir --bind "$5" "$1/root/.cache/ccache"
 cd "$1"
 pivot_root . mnt
-export PATH=/usr/sbin:/usr/bin:/sbin:/bin
+export PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 umount --lazy /mnt
 exec chroot --userspec="$2" --groups= / env -i PATH="$PATH" HOME="$3" TERM=dumb sh -c "$4"
 """
+
+
+def local_micromamba():
+    return shutil.which("micromamba") or pytest.skip("there is no micromamba here")
 
 
 class BareRoot:
@@ -47,6 +56,26 @@ class BareRoot:
             self.bootstrap(release)
         if os.path.exists("/etc/resolv.conf"):
             shutil.copyfile("/etc/resolv.conf", self.folder / "etc/resolv.conf")
+        return self
+
+    def trust_local_authorities(self):
+        """This machine may reach the registries through a proxy. Debian's ca-certificates will then trust it too."""
+        if Path("/", LOCAL_AUTHORITIES).exists():
+            shutil.copytree(Path("/", LOCAL_AUTHORITIES), self.folder / LOCAL_AUTHORITIES, dirs_exist_ok=True)
+        return self
+
+    def add_micromamba(self):
+        """Adds this machine's micromamba, and the CA certificates that it needs."""
+        shutil.copy(local_micromamba(), self.folder / "usr/local/bin")
+        (self.folder / AUTHORITIES).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copyfile(Path("/", AUTHORITIES), self.folder / AUTHORITIES)
+        return self
+
+    def add_toolchain(self):
+        """Adds a GCC 16 that uses Debian's libraries, and CMake 4.4, but no package of Debian."""
+        if not (self.folder / "usr/local/bin/ctest").is_symlink():  # the script makes this link last
+            shutil.copy(ROOT / "grader/tests/toolchain.sh", self.folder / "root")
+            self.add_micromamba().type("sh /root/toolchain.sh", network=True)
         return self
 
     def bootstrap(self, release):
