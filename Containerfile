@@ -1,21 +1,29 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-# A Debian image with the packages that ./grade needs, for laptops without Linux. The course is not in the image: it is
+# A Debian image with the tools that ./grade needs, for laptops without Linux. The course is not in the image: it is
 # mounted at /course. ./grade builds and starts the image (docs/containers.md), and the stage `podman` of ./test runs it.
 #
 #   podman build -t patina --target course -f Containerfile grader/cmake     docker takes the same arguments
 
 FROM docker.io/library/debian:trixie-slim AS course
 
-COPY packages.txt /opt/patina/
+# clang-tidy and clangd read Debian's headers, not conda's, so they get the libraries that a learner's code includes.
 # The dev container names more packages here (.devcontainer/devcontainer.json).
 ARG MORE_PACKAGES=""
 RUN apt-get update && \
     DEBIAN_FRONTEND=noninteractive apt-get install -y --no-remove --no-install-recommends \
-        $(awk '/^(needed|faster|wanted) / && $3 != "-" { print $3 }' /opt/patina/packages.txt) \
-        bubblewrap ca-certificates clang-tidy gdb git libarchive-tools libbenchmark-dev qrencode ${MORE_PACKAGES-} && \
+        ca-certificates clang-tidy gdb git libsqlite3-dev qrencode ${MORE_PACKAGES-} && \
     apt-get clean && rm -rf /var/lib/apt/lists/*
+
+# Debian's GCC and CMake are too old, so the toolchain and the libraries come from conda-forge. Debian has no package of
+# micromamba, so it is copied from its own image. Its package cache goes to HOME, and is not kept.
+COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/micromamba
+COPY environment.yml /opt/patina/
+RUN HOME=/tmp/conda micromamba create --yes --quiet --prefix /opt/conda --file /opt/patina/environment.yml benchmark && \
+    rm -rf /tmp/conda
+ENV PATH=/opt/conda/bin:$PATH CXX=/opt/conda/bin/g++
+
 # Folders of the laptop are mounted at their own paths, which may lie in this home. Judge mode's sandbox must reach them.
 RUN useradd --uid 1000 --create-home --shell /bin/bash learner && chmod 755 /home/learner
 # A shared folder may seem to belong to root, and git would refuse it.
@@ -34,10 +42,14 @@ USER learner
 WORKDIR /course
 CMD ["bash"]
 
-# Debian has no package of micromamba, so it is copied from its own image. ./test uses it to offer the linters to
-# contributors. Learners do not need them.
+# For ./test, contributors also need GoogleTest and Node.js. ./test offers them the linters. Learners need none of these.
 FROM course AS dev-container
-COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/micromamba
+USER root
+RUN export HOME=/tmp/conda && options="--yes --quiet --override-channels --channel conda-forge" && \
+    micromamba install $options --freeze-installed --prefix /opt/conda gtest && \
+    micromamba create $options --prefix /opt/node nodejs=26 && \
+    ln -s /opt/node/bin/node /opt/node/bin/npm /opt/node/bin/npx /usr/local/bin && rm -rf /tmp/conda
+USER learner
 ENV PATH=$PATH:/home/learner/.cache/patina/linters/bin
 
 # Compiles the grader and the testkit into an empty ccache store. grader/cmake/container_image.sh supplies `sources`.

@@ -52,7 +52,7 @@ choose_engine() {
 }
 
 # An image fits a course if both have the same recipe: the same Containerfile and the same packages.
-recipe_of() { cat "$1/Containerfile" "$1/grader/cmake/packages.txt" | cksum | tr -cd 0-9; }
+recipe_of() { cat "$1/Containerfile" "$1/grader/cmake/environment.yml" | cksum | tr -cd 0-9; }
 version_of() { sed -n 's/^project(patina VERSION \([0-9.]*\).*/\1/p' "$1/CMakeLists.txt"; }
 has_label() { case $1 in *"patina.$2"[!0-9.]*) ;; *) return 1 ;; esac; }  # $1 is the labels, and $2 is NAME:VALUE
 

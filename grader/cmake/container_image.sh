@@ -36,7 +36,8 @@ sources >"$work/sources.tar" || fail 2 "The image is built from a git clone of t
 # The Containerfile is built in grader/cmake, as by ./grade, and finds the sources there.
 context=$work/grader/cmake
 mkdir -p "$context/sources"
-(cd "$context/sources" && tar -xf - && mv Containerfile "$work" && cp grader/cmake/packages.txt ..) <"$work/sources.tar"
+(cd "$context/sources" && tar -xf - && mv Containerfile "$work" && cp grader/cmake/environment.yml ..) \
+  <"$work/sources.tar"
 say "Building the image, and compiling the grader in it. This needs the internet, and five to ten minutes."
 build_image "$work" compiled --label "patina.compiled=$(version_of "$context/sources")" </dev/null ||
   fail 75 "The image could not be built: ${engine} says why above."

@@ -13,22 +13,36 @@ import shlex
 import shutil
 
 import pytest
-from bare_root import BareRoot
+from bare_root import BareRoot, local_micromamba
 from course_files import ROOT, commands_of
 from real_laptop import TEACHERS_CLONE, RealLaptop, booted_mac, require_podman
 
 BASE, RELEASE = re.search(r"(?m)^FROM (\S+:([a-z]+)\S*)", (ROOT / "Containerfile").read_text()).groups()
+MICROMAMBA = re.search(r"--from=(\S+/micromamba:\S+)", (ROOT / "Containerfile").read_text())[1]
 
 
-def import_base_image(run, laptop):
-    """Makes the image that the Containerfile begins with, from the Debian mirror of this machine."""
-    if laptop.type(f"podman image exists {BASE}", "", status=None).returncode != 0:
-        debian = BareRoot(run, ROOT / "build/podman/debian").make(RELEASE).folder
-        pack = ["tar", "-C", debian, "--exclude=./dev/*", "--exclude=*.deb", "--exclude=./var/lib/apt/lists/*",
-                "-c", "."]
-        load = laptop.words(f"podman import --quiet - {BASE}", "")
-        run("bash", "-o", "pipefail", "-c", " | ".join(shlex.join(map(str, words)) for words in (pack, load)))
-        shutil.rmtree(debian)
+def has_image(laptop, name):
+    return laptop.type(f"podman image exists {name}", "", status=None).returncode == 0
+
+
+def import_image(run, laptop, name, folder):
+    """Turns the folder into an image, and removes it."""
+    pack = ["tar", "-C", folder, "--exclude=./dev/*", "--exclude=*.deb", "--exclude=./var/lib/apt/lists/*", "-c", "."]
+    load = laptop.words(f"podman import --quiet - {name}", "")
+    run("bash", "-o", "pipefail", "-c", " | ".join(shlex.join(map(str, words)) for words in (pack, load)))
+    shutil.rmtree(folder)
+
+
+def import_base_images(run, laptop):
+    """Makes stand-ins for the images that the Containerfile names, from this machine's micromamba and Debian mirror."""
+    if not has_image(laptop, MICROMAMBA):
+        folder = ROOT / "build/podman/micromamba"
+        (folder / "bin").mkdir(parents=True, exist_ok=True)
+        shutil.copy(local_micromamba(), folder / "bin")
+        import_image(run, laptop, MICROMAMBA, folder)
+    if not has_image(laptop, BASE):
+        debian = BareRoot(run, ROOT / "build/podman/debian").make(RELEASE).trust_local_authorities()
+        import_image(run, laptop, BASE, debian.folder)
     require_podman(laptop, f"podman run --rm --init {BASE} true")
 
 
@@ -43,7 +57,7 @@ def bare_laptop(run, tmp_path_factory):
         yield laptop
         return
     with booted_mac(run, ROOT / "build/podman/host") as laptop:
-        import_base_image(run, laptop)
+        import_base_images(run, laptop)
         laptop.forget_folders()
         laptop.clone_course()
         yield laptop

@@ -26,7 +26,7 @@ MAC = ROOT / "grader/tests/podman/mac.sh"
 ENDING_S = 90
 CLONE = "My Courses/patina"
 TEACHERS_CLONE = "Teaching/patina"  # a clone with assignments refuses to make the folder for an evening
-CONTAINER_FILES = ["grade", "Containerfile", "grader/cmake/container*", "grader/cmake/packages.txt",
+CONTAINER_FILES = ["grade", "Containerfile", "grader/cmake/container*", "grader/cmake/environment.yml",
                    "grader/cmake/examine.sh", "grader/tests/podman"]
 COURSE_FOLDERS = (".ci", ".devcontainer", ".github", ".vscode", "docs", "grader", "labs", "solutions")
 
