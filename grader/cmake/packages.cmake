@@ -36,6 +36,13 @@ endfunction()
 # into, relative to the prefix. It may contain ${VERSION}, the checksum of the grader's sources. `strip` is the option
 # for the strip command.
 function(patina_package target program place strip)
+  # A GCC that was installed by hand has its own libstdc++, which no package provides on other machines.
+  execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=libstdc++.a
+                  OUTPUT_VARIABLE runtime OUTPUT_STRIP_TRAILING_WHITESPACE)
+  cmake_path(NORMAL_PATH runtime)
+  if(IS_ABSOLUTE "${runtime}" AND NOT runtime MATCHES "^(/usr)?/lib(64)?/" AND NOT PATINA_CONDA)
+    target_link_options(${target} PRIVATE -static-libstdc++ -static-libgcc)
+  endif()
   cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
   install(CODE "
     execute_process(COMMAND \"${CMAKE_COMMAND}\" --build \"${CMAKE_BINARY_DIR}\" --target ${target} -j ${cores}
@@ -50,7 +57,7 @@ endfunction()
 
 if(PATINA_MODE STREQUAL "grader")
   set(CPACK_PACKAGE_NAME patina-grader)
-  set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "The grader of the Patina course, built")
+  set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "The grader of the Patina course, built. The labs need GCC 16 and CMake 4.4")
   # The package depends on, or recommends, the packages that ./grade would install (packages.txt).
   patina_ask("patina_needs debian | sed -n 's/^needed .* //p' | paste -sd , -" CPACK_DEBIAN_PACKAGE_DEPENDS)
   patina_ask("patina_needs debian | sed -e '/^advised/d' -e '/^needed/d' -e '/ -$/d' -e 's/.* //' | paste -sd , -"

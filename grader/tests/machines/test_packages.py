@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""cpack's packages work: the .deb files on bare Debian, and the archives in a home folder of this machine."""
+"""cpack's packages work: the .deb files on a Debian that has only the toolchain, and the archives in a home folder of
+this machine.
+"""
 
 import os
 import platform
@@ -48,7 +50,7 @@ def machine(request, root, run, scratch, packages):
         settings = [f"PATH={home}/.local/bin:{os.environ['PATH']}", f"HOME={home}", "TERM=dumb"]
         return home, lambda line, network=True: run("env", "-i", *settings, "sh", "-c", line)
     debian = BareRoot(run, root / "build/packages-root").make(platform.freedesktop_os_release()["VERSION_CODENAME"])
-    debian.type("rm -rf /tmp/* /root/course /root/.cache")
+    debian.add_toolchain().type("rm -rf /tmp/* /root/course /root/.cache")
     for package in packages.glob("*.deb"):
         shutil.copy(package, debian.folder / "tmp")
     debian.type("apt-get update && "
