@@ -5,6 +5,7 @@
 # Sets up a course platform's machine, once, before the first submission: installs missing packages, builds the grader,
 # and judges the reference and the starter. A submission then compiles only the files that depend on what its author has
 # changed, and the teacher learns early if the machine cannot judge.
+# If the machine's GCC or CMake is too old, everything comes from conda-forge instead, which needs micromamba.
 #
 #   prepare.sh LAB WHAT...     run as root, for example with 01-ownership 01. For an assignment, LAB is "."
 set -eu
@@ -14,9 +15,11 @@ cd "$PATINA_ROOT"
 lab=${1:?the folder of a lab}
 shift
 
-sh ./grade list >/dev/null
 # shellcheck source=grader/cmake/bootstrap.sh
 . grader/cmake/bootstrap.sh
+(patina_use_conda || patina_find_toolchain) || export PATINA_INSTALL=conda
+sh ./grade list >/dev/null
+patina_examine  # so that the search below uses the grader's compiler and environment
 missing=  # the missing packages that only judge mode needs
 for package in $(patina_missing debian advised); do
   case $package in bubblewrap | libarchive-tools) missing="$missing$package " ;; esac

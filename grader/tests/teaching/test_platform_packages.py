@@ -22,16 +22,20 @@ def machine(tmp_path):
 @pytest.fixture
 def on_platform(root, run, need, machine, tmp_path):
     """Returns a function that runs a shell line in a sandbox, which has this machine's system folders but no user
-    files. The grader is installed in the sandbox, so that it need not be built.
+    files. Its /usr/local has only micromamba, and the grader, which therefore need not be built. So a GCC in
+    /usr/local does not count, and the package has to get its toolchain from conda-forge.
     """
     if run(need("bwrap"), "--ro-bind", "/", "/", "true", status=None).returncode != 0:
         pytest.skip("bubblewrap does not start here")
     cache = root / "build/platforms/ccache"
     cache.mkdir(parents=True, exist_ok=True)
     run("cmake", "--install", root / "build/grader", "--prefix", tmp_path / "local")
+    (tmp_path / "local/bin").mkdir(exist_ok=True)
+    shutil.copy(need("micromamba"), tmp_path / "local/bin")
     system = """--ro-bind /etc /etc --ro-bind /var/lib/dpkg /var/lib/dpkg --dev /dev --tmpfs /tmp --die-with-parent
         --symlink usr/bin /bin --symlink usr/sbin /sbin --symlink usr/lib /lib --symlink usr/lib64 /lib64 --clearenv
-        --setenv HOME /root --setenv PATH /usr/sbin:/usr/bin:/sbin:/bin --setenv CI true --setenv CCACHE_DIR /ccache"""
+        --setenv HOME /root --setenv PATH /usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin --setenv CI true
+        --setenv CCACHE_DIR /ccache"""
 
     def run_line(folder, line, has_sandbox=False, status=0):
         # `has_sandbox` says whether the grader can start its own sandbox on the imitated machine. It can if that
@@ -140,7 +144,7 @@ def test_github_classroom(run, machine, on_platform, unpack, check_points, tmp_p
 @pytest.mark.full
 def test_exercism(labs, machine, on_platform, unpack, check_points):
     runner = (unpack("exercism", machine / "opt") / "patina-test-runner").rename(machine / "opt/test-runner")
-    on_platform("/opt/test-runner", found_in(runner / "Dockerfile", "^RUN (.*)"))
+    on_platform("/opt/test-runner", found_in(runner / "Dockerfile", "^RUN (sh .*)"))
 
     def hand_in(text):
         write(machine, {"solution/box.hpp": text, "output/results.json": ""})

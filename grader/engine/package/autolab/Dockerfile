@@ -7,7 +7,9 @@
 # (https://github.com/autolab/Tango, vmms/Dockerfile).
 FROM autograding_image AS autolab
 FROM ubuntu:24.04
-RUN apt-get update && apt-get install --no-remove -y --no-install-recommends make
+RUN apt-get update && apt-get install --no-remove -y --no-install-recommends ca-certificates make
+# micromamba gets GCC 16, CMake 4.4 and the libraries from conda-forge.
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/micromamba
 WORKDIR /home
 RUN useradd autolab && useradd autograde && mkdir autolab autograde output && \
     chown autolab:autolab autolab output && chown autograde:autograde autograde

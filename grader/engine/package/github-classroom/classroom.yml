@@ -11,8 +11,13 @@ jobs:
     runs-on: ubuntu-24.04
     if: github.actor != 'github-classroom[bot]'
     timeout-minutes: 60
+    env:
+      CCACHE_COMPILERCHECK: '%compiler% --version'  # each run installs the compiler anew, which may change its mtime
     steps:
       - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v3  # for GCC 16 and CMake 4.4
+        with:
+          init-shell: none
       - uses: actions/cache/restore@v5
         id: ccache
         with:
