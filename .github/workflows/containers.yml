@@ -41,6 +41,9 @@ jobs:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: npm install --global @devcontainers/cli
       - run: devcontainer up --workspace-folder .
       - run: devcontainer exec --workspace-folder . sh grader/tests/linters.sh install

@@ -26,9 +26,13 @@ jobs:
           apt-get install -y --no-remove --no-install-recommends ca-certificates git
           git config --system safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
-      - uses: mamba-org/setup-micromamba@v3  # for emscripten
+      - uses: mamba-org/setup-micromamba@v3  # for the toolchain and emscripten
         with:
           init-shell: none
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - run: sh grader/tests/toolchain.sh
       - run: .ci/run --stage site --no-skips
   build:
     needs: test
@@ -36,6 +40,9 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: actions/configure-pages@v6
         id: pages
       - run: CONDA_EXE="$CONDA/bin/conda" grader/site/game.py --install

@@ -53,9 +53,9 @@ jobs:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
-      - uses: mamba-org/setup-micromamba@v3  # for the linters
+      - uses: mamba-org/setup-micromamba@v3  # for the environment and the linters
         with:
           init-shell: none
-      - run: ./grade
+      - run: PATINA_INSTALL=conda ./grade
       - run: ./grade demo <labs/05-cluster/apps/patina/tour.txt
       - run: ./test

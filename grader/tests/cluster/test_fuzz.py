@@ -20,7 +20,7 @@ WORK = ROOT / "build/fuzz"
 
 @pytest.fixture(scope="module", autouse=True)
 def configure(run, need):
-    compiler = need("clang++-16", "clang++-19", "clang++-18", "clang++-17", "clang++")
+    compiler = need("clang++-16", "clang++-22", "clang++-19", "clang++-18", "clang++-17", "clang++")
     if "There are no fuzzers" in run("cmake", "-S", SOURCES, "-B", WORK, f"-DCMAKE_CXX_COMPILER={compiler}").stdout:
         pytest.skip("there is no clang 16 or newer with libFuzzer here (Debian: clang-16, libclang-rt-16-dev)")
 

@@ -28,7 +28,7 @@ def errors(run, need):
         found = []
         for file in files:
             # Without --check-lines, clangd would also try its refactorings at each token.
-            done = run(need("clangd-16", "clangd-19"), f"--check={course / file}", "--check-lines=1",
+            done = run(need("clangd-16", "clangd-19", "clangd-22"), f"--check={course / file}", "--check-lines=1",
                        env={"XDG_CONFIG_HOME": course}, status=None)
             assert f"compilation database from {course}/grader/editors" in done.stderr
             if done.returncode != 0:

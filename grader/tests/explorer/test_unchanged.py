@@ -12,7 +12,7 @@ import pytest
 
 @pytest.fixture(params=["default", pytest.param("clang", marks=pytest.mark.full)])
 def compiler(request, need, compiler):
-    return need("clang++-16", "clang++-19") if request.param == "clang" else compiler
+    return need("clang++-16", "clang++-19", "clang++-22") if request.param == "clang" else compiler
 
 
 def count(pattern, text):

@@ -12,7 +12,7 @@ import pytest
 
 @pytest.fixture(scope="module")
 def clang(need, run):
-    compiler = need("clang++-19", "clang++-18", "clang++-17", "clang++-16", "clang++")
+    compiler = need("clang++-22", "clang++-19", "clang++-18", "clang++-17", "clang++-16", "clang++")
     if int(run(compiler, "-dumpversion").stdout.split(".")[0]) < 16:
         pytest.skip("there is no clang++ 16 or newer here")
     return compiler
