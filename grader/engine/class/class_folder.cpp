@@ -23,6 +23,13 @@ namespace grader {
 namespace fs = std::filesystem;
 namespace {
 
+std::string local_time_now() {
+  const std::time_t now = std::time(nullptr);
+  std::tm local{};
+  ::localtime_r(&now, &local);
+  return fmt::format("{:%Y-%m-%d %H:%M:%S}", local);
+}
+
 fs::path lock_of_results(const fs::path& records) {
   std::error_code error;
   fs::create_directories(records, error);
@@ -207,7 +214,7 @@ class ClassRun {
           log.note({Logged::comment, row->key, worksheet_comment(*row, scale.max())});
       }
     }
-    log.date_new_lines(fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::localtime(std::time(nullptr))));
+    log.date_new_lines(local_time_now());
     append_log(folder_ / log_folder, log);
     if (is_new_worksheet_ || settings_.lines_at_worksheet > log.lines().size())
       settings_.lines_at_worksheet = log.lines().size();
