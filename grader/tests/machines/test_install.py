@@ -239,6 +239,24 @@ def test_an_incomplete_or_copied_environment_is_not_used(machine):
     assert "Move or rename" in machine.grade(status=75, PATINA_INSTALL="conda")
 
 
+@pytest.mark.parametrize("gcc, has_micromamba", [(16, False), (11, True), (11, False)])
+def test_gradescope_gets_only_the_tools_that_its_image_lacks(machine, root, gcc, has_micromamba):
+    shutil.copytree(root / "grader/engine/package", machine.course / "grader/engine/package")
+    (machine.course / "solutions/01").mkdir(parents=True)
+    setup = (root / "grader/engine/package/gradescope/setup.sh").read_text()
+    for word, meaning in {"/autograder/source": machine.home, "/usr/local": machine.home, "@LAB@": "01"}.items():
+        setup = setup.replace(word, str(meaning))
+    for name in ("bwrap", "bsdtar"):
+        machine.add(name, "")
+    machine.add("micromamba" if has_micromamba else "download", CONDA)
+    machine.add("curl", ': >"$HOME/downloaded"')
+    machine.add("tar", 'mv "$3/bin/download" "$3/$4"')
+    machine.run("sh", "-c", setup, env={**dict.fromkeys(os.environ), "HOME": machine.home, "GCC": gcc,
+                                        "PATH": machine.home / "bin"})
+    assert (machine.home / "conda.log").exists() == (gcc < 16)
+    assert (machine.home / "downloaded").exists() == (gcc < 16 and not has_micromamba)
+
+
 def test_no_command_that_we_run_or_print_may_remove_a_package(root, run):
     places = [root / name for name in ("README.md", "Containerfile", ".github", "docs", "grader", "labs")]
     found = run("grep", "-rnIE", "--exclude=*_test.cpp", "--exclude=test_*.py", "apt(-get)? install ", *places)
