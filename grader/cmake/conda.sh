@@ -52,8 +52,9 @@ patina_offer_conda() {
     patina_say "Without root: install micromamba, and ./grade gets its tools from conda-forge (docs/install.md)."
     return 1
   fi
-  patina_say "Without root, Patina can get its toolchain and libraries from conda-forge, into build/.conda" \
-             "(about 300 MB to download, 2 GB on disk):" "" "  PATINA_INSTALL=conda ./grade" ""
+  patina_say "Without root, Patina can get its toolchain and libraries from conda-forge, into build/.conda." \
+             "They are about 300 MB to download, and take 2 GB on disk:" \
+             "" "  PATINA_INSTALL=conda ./grade" ""
   patina_ask "Get them from conda-forge now?" && patina_make_conda
 }
 
