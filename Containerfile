@@ -38,6 +38,11 @@ ENV PATINA_VOLUME=/course/build PATINA_OUTPUTS=/laptop/build
 # ./grade play 03 live must listen on all addresses, because a published port does not reach the container's localhost.
 ENV PATINA_LIVE_LISTEN=0.0.0.0
 
+# ./grade labels the image with a checksum of this file. If Podman takes every step from its cache, the image keeps its
+# old label, and ./grade would build it before every command. So one step depends on the checksum.
+ARG RECIPE=""
+RUN echo "${RECIPE-}" >/opt/patina/recipe
+
 USER learner
 WORKDIR /course
 CMD ["bash"]

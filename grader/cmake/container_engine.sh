@@ -58,9 +58,10 @@ has_label() { case $1 in *"patina.$2"[!0-9.]*) ;; *) return 1 ;; esac; }  # $1 i
 
 build_image() (
   cd "$1" || exit
-  label=patina.recipe=$(recipe_of .) target=$2
+  checksum=$(recipe_of .) target=$2
   shift 2
-  "$engine" build -t patina --label "$label" --target "$target" "$@" -f Containerfile grader/cmake >&2
+  "$engine" build -t patina --label "patina.recipe=$checksum" --build-arg "RECIPE=$checksum" --target "$target" "$@" \
+      -f Containerfile grader/cmake >&2
 )
 
 adopt_image() { has_label "$(labels_of "$1")" "recipe:$recipe" && "$engine" tag "$1" patina; }
