@@ -74,8 +74,8 @@ class BareRoot:
     def add_toolchain(self):
         """Adds a GCC 16 that uses Debian's libraries, and CMake 4.4, but no package of Debian."""
         if not (self.folder / "usr/local/bin/ctest").is_symlink():  # the script makes this link last
-            shutil.copy(ROOT / "grader/tests/toolchain.sh", self.folder / "root")
-            self.add_micromamba().type("sh /root/toolchain.sh", network=True)
+            shutil.copy(ROOT / "grader/tests/toolchain.sh", self.folder / "usr/local/sbin")
+            self.add_micromamba().type("sh /usr/local/sbin/toolchain.sh", network=True)
         return self
 
     def bootstrap(self, release):
