@@ -7,6 +7,7 @@
 #include <testkit/mvcc/table.hpp>
 
 #include <patina/mvcc/read.hpp>
+#include <patina/mvcc/scan.hpp>
 
 #include <cstdint>
 #include <string>
