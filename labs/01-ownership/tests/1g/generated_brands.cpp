@@ -31,7 +31,9 @@ template <int kBrand, class Result>
 struct Branded {
   const Inside* inside;
   mutable int calls = 0;
-  Result operator()(patina::Token<Branded>&) const {
+  template <class Brand>
+  Result operator()(patina::Token<Brand>&) const {
+    check(std::is_same_v<Brand, Branded>, "own.called-once", "the token's brand is f's own type");
     ++calls;
     (*inside)();
     if constexpr (std::is_reference_v<Result>)
