@@ -65,7 +65,7 @@ COPY sources /course
 RUN export CCACHE_REMOTE_STORAGE=file:/compiled CCACHE_REMOTE_ONLY=1 LC_ALL=C.UTF-8 && . grader/cmake/build.sh && \
     compile() { cmake --preset "$1" -G Ninja && cmake --build "build/$1" -j "$(patina_jobs)" --target $2; } && \
     compile grader "grader demo workshop" && \
-    compile plain "testkit_runner testkit testkit_generated testkit_explore testkit_sim testkit_isolation" && \
+    compile plain "testkit_runner testkit testkit_generated testkit_counted testkit_explore testkit_sim testkit_isolation" && \
     compile plain "testkit_03 testkit_03_nodes testkit_03_attack scheduler_levels" && \
     compile asan testkit && \
     rm -r build

@@ -107,8 +107,9 @@ endfunction()
 
 patina_take_tests("03-raft/given/storage/")
 patina_given_tests(stores_tests patina_03_solutions_on_solutions testkit_03 testkit_generated SQLite3::SQLite3)
-target_compile_options(stores_tests PRIVATE -fsanitize-coverage=trace-pc)  # for testkit/work.hpp
-target_link_options(stores_tests PRIVATE LINKER:--wrap=memmove,--wrap=memcpy,--wrap=memset,--wrap=memcmp)
+target_compile_options(stores_tests PRIVATE ${PATINA_COUNTING})
+target_link_libraries(stores_tests PRIVATE ${PATINA_COUNTING_LINK})
+add_dependencies(stores_tests testkit_counted)
 
 patina_take_tests("03-raft/")
 patina_given_tests(raft_tests patina_03_solutions_on_solutions testkit_03)

@@ -28,6 +28,14 @@ file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/generated/*.cpp")
 add_library(testkit_generated STATIC EXCLUDE_FROM_ALL ${sources})
 target_link_libraries(testkit_generated PUBLIC testkit PRIVATE patina_strict)
 
+# What a program that counts work needs (testkit/work.hpp): options for its own files, options for the linker, and the
+# object file of testkit_counted.
+set(PATINA_COUNTING -fsanitize-coverage=trace-pc)
+set(PATINA_COUNTING_LINK -Wl,--wrap=memmove,--wrap=memcpy,--wrap=memset,--wrap=memcmp $<TARGET_OBJECTS:testkit_counted>)
+add_library(testkit_counted OBJECT EXCLUDE_FROM_ALL "${PATINA_TESTKIT}/generated/counted/string.cpp")
+target_compile_options(testkit_counted PRIVATE -O0 ${PATINA_COUNTING})
+target_link_libraries(testkit_counted PRIVATE patina_strict)
+
 # The library with the schedule explorer and its fibers. It is optimised in every mode. It is never built with a
 # sanitizer, because it is not judged code and because its stack switches would confuse the sanitizer. (The explorer
 # itself reports each switch to ASan.) A program that links this library gets the explorer's version of patina/rt. A
@@ -126,6 +134,6 @@ target_link_libraries(testkit_04 INTERFACE testkit)
 # paths (policy.cmake), so such a copy gets these targets from the cache instead of compiling them again.
 if(PATINA_CCACHE)
   set_target_properties(testkit_runner testkit testkit_explore testkit_isolation testkit_sim testkit_03_nodes
-                        testkit_03 testkit_generated testkit_03_attack testkit_view
+                        testkit_03 testkit_generated testkit_counted testkit_03_attack testkit_view
                         PROPERTIES CXX_COMPILER_LAUNCHER "${PATINA_GIVEN_LAUNCHER}")
 endif()

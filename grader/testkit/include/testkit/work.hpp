@@ -12,9 +12,9 @@
 //
 // The scenario runs twice, with the sizes n and 10 * n. The work per item may be up to three times
 // as high in the larger run, so amortised O(1) and O(log n) pass, and O(n) fails. Work is measured
-// in two ways: as the basic blocks executed in code that the test's file includes, and as the bytes
-// passed to memmove, memcpy, memset and memcmp. The grader instruments each test file that includes
-// this header directly.
+// in two ways: as the basic blocks executed in std::string and in code that the test's file
+// includes, and as the bytes passed to memmove, memcpy, memset and memcmp. The grader instruments
+// each test file that includes this header directly.
 // Thread rule: only the work of the calling thread counts.
 #pragma once
 
