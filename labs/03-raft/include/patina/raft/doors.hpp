@@ -67,6 +67,7 @@ inline void broadcast_heartbeat(State& state) {
 
 inline void append_to_log(State& state, Entry entry) {
   const Entry& appended = state.log.append(std::move(entry));
+  ++state.door_calls.appends;
   const Features& features = state.features();
   if (features.flow && state.role == Role::leader) on_appended(state, appended);
   if (features.membership && appended.kind == EntryKind::configuration)
@@ -75,6 +76,7 @@ inline void append_to_log(State& state, Entry entry) {
 
 inline void truncate_log(State& state, Index index) {
   state.log.truncate_from(index);
+  ++state.door_calls.truncations;
   if (state.features().membership) on_log_truncated(state);
 }
 

@@ -50,6 +50,12 @@ struct Outbox {
   std::vector<Message> after_persist;  // 3c
 };
 
+// How often the rules have called append_to_log and truncate_log. Only tests read the counts.
+struct DoorCalls {
+  std::uint64_t appends = 0;
+  std::uint64_t truncations = 0;
+};
+
 struct State {
   explicit State(const Config& set_up)
       : config(set_up),
@@ -91,6 +97,7 @@ struct State {
   std::uint64_t round = 1;        // sent with each append_entries, and echoed (3e)
   std::uint64_t heard_round = 0;  // for a follower: the round to echo
 
+  DoorCalls door_calls;
   Outbox outbox;
   std::vector<ReadState> answered_reads;  // part of the next Ready (3e)
 
