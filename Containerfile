@@ -71,7 +71,7 @@ RUN export CCACHE_REMOTE_STORAGE=file:/compiled CCACHE_REMOTE_ONLY=1 LC_ALL=C.UT
     rm -r build
 
 # The image for a USB stick or a release. It gets the store, and none of the sources
-# (docs/decisions/0099-compiled-code-is-shared-through-ccache.md).
+# (docs/decisions/0082-the-build-lives-in-a-volume.md).
 FROM course AS compiled
 COPY --from=compiling /compiled /usr/local/share/patina/compiled
 ENV CCACHE_REMOTE_STORAGE="file:/usr/local/share/patina/compiled|read-only"

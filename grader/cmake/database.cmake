@@ -3,7 +3,7 @@
 
 # Defines patina::mvcc and patina::cluster (docs/library.md). They are installed as sources, and are compiled only by a
 # project that links them. A project that does not link them neither waits for that build nor needs SQLite
-# (docs/decisions/0062). Both library.cmake and the installed package include this file. It expects labs/ and solutions/
+# (docs/decisions/README.md). Both library.cmake and the installed package include this file. It expects labs/ and solutions/
 # two folders above itself.
 cmake_policy(VERSION 4.4)
 include("${CMAKE_CURRENT_LIST_DIR}/given.cmake")

@@ -10,7 +10,7 @@
 //   take(names, rung, now_s)  records that the learner now sees this rung for these steps
 //
 // A step is stored like a task, under a name such as "2b/lock". The task's own record holds the
-// highest rung of any step, and that is the number that ./grade solution and teachers read.
+// highest rung of any step, and that is the number that ./grade solution reads.
 // The task's rung can be higher than the rung of every step. That happens if a hint was shown
 // whole, by an older grader or from a hints.md without steps. The task's rung then counts as seen
 // for all steps.
