@@ -22,8 +22,11 @@
 #include <grader/report/formats/report.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <algorithm>
 #include <memory>
+#include <set>
 
 namespace grader {
 namespace fs = std::filesystem;
@@ -133,6 +136,22 @@ fs::path pack_work(const Texts& files, const std::string& stamp, const fs::path&
   return packed;
 }
 
+// Takes the optional tasks that the learner has not begun out of `request`, and returns a sentence
+// that names them. Their tests would take long to build, and fail although the work is complete.
+std::string leave_out_untouched(const Course& course, const Texts& files, Request& request) {
+  const Texts starters = over_starters(course, {});
+  std::set<std::string> untouched;
+  for (const Lab& lab : course.labs)
+    for (const Task& task : lab.tasks)
+      if (!task.is_core && std::ranges::count(request.tests, task.id, &Test::task) > 0 &&
+          !is_begun(course, task, files, starters))
+        untouched.insert(task.id);
+  const auto is_untouched = [&](const Test* test) { return untouched.contains(test->task); };
+  if (untouched.empty() || std::ranges::all_of(request.tests, is_untouched)) return "";
+  std::erase_if(request.tests, is_untouched);
+  return say("submit.not-begun", fmt::format("{}", fmt::join(untouched, ", "))) + "\n";
+}
+
 // The learner is judging their own code, so no sandbox is required. If the machine lacks a working
 // sandbox or lacks bsdtar, the folder is judged in place of the archive.
 int judge_package(Context& context, const Request& request, const fs::path& folder,
@@ -184,6 +203,7 @@ void submit(Context& context, const SubmitOptions& options) {
   const fs::path packed = pack_work(work.files, stamp_for(course, labs), folder, zip);
   if (has_tasks) {
     fmt::print(stderr, "{}\n", say("submit.packed", work.files.size(), zip.string()));
+    work.warnings += leave_out_untouched(course, work.files, request);
     context.exit_code = judge_package(context, request, folder, packed);
   }
   const char* const advice = has_tasks || !work.unanswered.empty()

@@ -8,7 +8,6 @@
 #include <grader/engine/judge/capsules.hpp>
 #include <grader/engine/judge/gate.hpp>
 #include <grader/engine/judge/submission_build.hpp>
-#include <grader/engine/submission/source_text.hpp>
 
 #include <algorithm>
 #include <iterator>
@@ -107,10 +106,7 @@ SubmissionBuild::SubmissionBuild(const Course& course, Request request,
     if (lab.id < last.id) note_refused(lab);
     for (const Task& task : lab.tasks) {
       if (has_stub(copy_, task)) failed_.insert(task.id);
-      for (const std::string& file : task.files)
-        if (const auto starter = starters_.find(prefix + file);
-            starter != starters_.end() && !is_same_code(files_[prefix + file], starter->second))
-          handed_.insert(task.id);
+      if (is_begun(copy_, task, files_, starters_)) handed_.insert(task.id);
     }
   }
 }

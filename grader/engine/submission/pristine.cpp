@@ -4,8 +4,10 @@
 #include <grader/course/starters/starter_files.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/submission/pristine.hpp>
+#include <grader/engine/submission/source_text.hpp>
 #include <grader/report/told.hpp>
 
+#include <algorithm>
 #include <set>
 
 namespace grader {
@@ -83,6 +85,14 @@ Texts over_starters(const Course& course, Texts files) {
     for (Starter& starter : derive_starters(course.root, lab))
       files.emplace(starter.path, std::move(starter.text));  // leaves the learner's as they are
   return files;
+}
+
+bool is_begun(const Course& course, const Task& task, const Texts& files, const Texts& starters) {
+  return std::ranges::any_of(task.files, [&](const std::string& file) {
+    const std::string place = "labs/" + course.lab_of(task).folder + "/" + file;
+    return files.contains(place) && starters.contains(place) &&
+           !is_same_code(files.at(place), starters.at(place));
+  });
 }
 
 void put_learners(const fs::path& to, const Texts& learners) {

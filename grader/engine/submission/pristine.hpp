@@ -8,6 +8,7 @@
 //                                       files of labs/*/src, if not those that stand there
 //   lay_out(course, submission, to)     the copy with the starters, and the submission over them
 //   over_starters(course, files)        the files, and the starters for all other places
+//   is_begun(course, task, files, ...)  does `files` have a file of the task that is no starter?
 //   put_learners(to, learners)          makes them the only files of labs/*/src in the copy
 //
 // Invariants: nothing else that lies in the course's folder comes along: no build, no progress, no
@@ -31,6 +32,7 @@ using Texts = std::map<std::string, std::string>;  // by path, relative to the r
 void mirror_course(const std::filesystem::path& root, const std::filesystem::path& to,
                    const Texts* learners = nullptr, const Texts& private_tests = {});
 Texts over_starters(const Course& course, Texts files);
+bool is_begun(const Course& course, const Task& task, const Texts& files, const Texts& starters);
 void put_learners(const std::filesystem::path& to, const Texts& learners);
 Course lay_out(const Course& course, const Submission& submission, const std::filesystem::path& to);
 

@@ -10,7 +10,7 @@ import shutil
 import pytest
 
 pytest.register_assert_rewrite("classroom", "interrupted_term")
-from classroom import GOOD, QUESTIONS, TWO_PARTS, Results, write  # noqa: E402
+from classroom import BOX, GOOD, QUESTIONS, TWO_PARTS, Results, write  # noqa: E402
 
 LAB = {
     "include/patina/sample.hpp": "#pragma once\nint sample();\n",
@@ -61,6 +61,16 @@ def small_course(root, copy_course, sandbox):
 def lab(small_course):
     """The lab's folder. Its files are rewritten, which undoes the edits of an earlier test."""
     return write(small_course / "labs/01-ownership", LAB)
+
+
+@pytest.fixture
+def own_box(small_course):
+    """The learner's box.hpp in the small course. After the test, the file is restored and the progress is deleted."""
+    file = small_course / "labs" / BOX
+    before = file.read_bytes()
+    yield file
+    write(file, before)
+    shutil.rmtree(small_course / ".grader", ignore_errors=True)
 
 
 @pytest.fixture

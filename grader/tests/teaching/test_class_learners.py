@@ -17,16 +17,6 @@ HANDED_OUT = re.sub(r"(?m)^ *// (BEGIN SOLUTION|END SOLUTION|STUB).*\n", "", GOO
 
 
 @pytest.fixture
-def own_box(small_course):
-    """The learner's box.hpp in the small course. After the test, the file is restored and the progress is deleted."""
-    file = small_course / "labs" / BOX
-    before = file.read_bytes()
-    yield file
-    write(file, before)
-    shutil.rmtree(small_course / ".grader", ignore_errors=True)
-
-
-@pytest.fixture
 def clone(copy_course, git, tmp_path):
     course = copy_course(tmp_path / "course")
     git(course, "init", "-q")

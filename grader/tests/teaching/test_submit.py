@@ -4,6 +4,8 @@
 """./grade submit shows a learner the same verdicts that the teacher will get for the submission."""
 
 import fcntl
+import functools
+import json
 import re
 
 import pytest
@@ -33,6 +35,24 @@ def test_the_verdicts_are_the_same_at_home_and_for_the_teacher(root, git, grade,
     assert (mine / "build/plain/libtestkit.a").exists() and not (mine / "build/judge").exists()
     assert not list((mine / "build/judge-own/build").rglob("*.a"))
     assert (root / "build/judge/build/plain/libtestkit.a").exists()
+
+
+def test_stretch_tasks_are_judged_only_once_they_are_begun(grade, small_course, own_box, request):
+    manifest, send = (small_course / "labs/01-ownership" / name for name in ("lab.json", "src/patina/send.hpp"))
+    for file in (manifest, send):
+        request.addfinalizer(functools.partial(write, file, file.read_bytes()))
+    lab = json.loads(manifest.read_text())
+    for task in lab["tasks"][1:]:
+        task["kind"] = "stretch"
+    write(manifest, json.dumps(lab))
+    write(own_box, GOOD)
+    write(send, send.read_text().replace("\n", "\r\n"))  # as an editor on Windows saves an unchanged file
+    said = grade("submit", "01", course=small_course).stdout
+    assert "not judged: 1b, 1c, 1d, 1e, 1f, 1g, 1h\n" in said and "It passes the public tests" in said
+
+    write(send, send.read_text() + "struct Begun {};\n")
+    said = grade("submit", "01", course=small_course, status=1).stdout
+    assert "not judged: 1b, 1c, 1d, 1e, 1g, 1h\n" in said and "It fails public tests" in said
 
 
 @pytest.mark.parametrize("platform", ["gradescope", "autolab", "exercism", "github"])
