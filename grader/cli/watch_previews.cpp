@@ -94,10 +94,6 @@ PreviewPlan::Tests PreviewPlan::rest_of_step(const Tests& open, bool are_stubs_g
     if (steps.of_test.at(test->id) > step || is_failing(*test) || tests.size() == size_max) break;
     if (!are_stubs_gone && still_has_its_stub(*test)) break;
   }
-  // Each further flavour would be one more program to build.
-  std::erase_if(tests, [first = tests.front(), last = tests.back()](const Test* test) {
-    return test->flavour != first->flavour && test->flavour != last->flavour;
-  });
   return tests;
 }
 

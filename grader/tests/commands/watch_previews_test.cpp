@@ -106,6 +106,16 @@ TEST_CASE("A save that removes the stub on screen previews the tests up to the n
   CHECK(numbers(plan.next(watched.tests)) == "2345");
 }
 
+TEST_CASE("The preview of a step skips none of its tests, whatever their flavours") {
+  Watched watched;
+  watched.course.labs[0].tests[1].flavour = Flavour::compile;
+  watched.course.labs[0].tests[2].flavour = Flavour::explore;
+  PreviewPlan plan(watched.course);
+  plan.note(watched.run("111133333"));
+  watched.folder.write("box.hpp", "move();\n");
+  CHECK(numbers(plan.first(watched.tests, *watched.tests[0])) == "12345");
+}
+
 TEST_CASE("After a fix, the first test that broke another rule is previewed at once") {
   const Watched watched;
   PreviewPlan plan(watched.course);
