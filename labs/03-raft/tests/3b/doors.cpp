@@ -6,9 +6,7 @@
 #include <testkit/raft/messages.hpp>
 #include <testkit/raft/print.hpp>
 
-#include <patina/raft/append.hpp>
-#include <patina/raft/commit.hpp>
-#include <patina/raft/replication.hpp>
+#include <patina/raft/raft.hpp>
 
 #include <vector>
 
