@@ -91,7 +91,7 @@ bool is_begun(const Course& course, const Task& task, const Texts& files, const 
   return std::ranges::any_of(task.files, [&](const std::string& file) {
     const std::string place = "labs/" + course.lab_of(task).folder + "/" + file;
     return files.contains(place) && starters.contains(place) &&
-           !is_same_code(files.at(place), starters.at(place));
+           !is_same_code(as_source(files.at(place)), starters.at(place));
   });
 }
 

@@ -37,14 +37,14 @@ def test_the_verdicts_are_the_same_at_home_and_for_the_teacher(root, git, grade,
     assert (root / "build/judge/build/plain/libtestkit.a").exists()
 
 
-def test_stretch_tasks_are_judged_only_once_they_are_begun(grade, small_course, own_box, request):
-    manifest, send = (small_course / "labs/01-ownership" / name for name in ("lab.json", "src/patina/send.hpp"))
+def test_stretch_tasks_are_judged_only_once_they_are_begun(grade, small_course, lab, own_box, request):
+    manifest, send = lab / "lab.json", lab / "src/patina/send.hpp"
     for file in (manifest, send):
         request.addfinalizer(functools.partial(write, file, file.read_bytes()))
-    lab = json.loads(manifest.read_text())
-    for task in lab["tasks"][1:]:
+    fields = json.loads(manifest.read_text())
+    for task in fields["tasks"][1:]:
         task["kind"] = "stretch"
-    write(manifest, json.dumps(lab))
+    write(manifest, json.dumps(fields))
     write(own_box, GOOD)
     write(send, send.read_text().replace("\n", "\r\n"))  # as an editor on Windows saves an unchanged file
     said = grade("submit", "01", course=small_course).stdout
