@@ -107,7 +107,7 @@ def test_what_must_not_compile(course, grade):
 def test_a_terminal_without_escapes(course, run, need):
     line = f"{shlex.quote(str(GRADER))} run 1a.09"
     printed = run(need("script"), "-qec", line, os.devnull, cwd=course, env={"TERM": "dumb"}).stdout
-    assert "\x1b" not in printed and "1 passed, 1 judged here" in printed
+    assert "\x1b" not in printed and "1 passed, 1 run" in printed
 
 
 @pytest.fixture
