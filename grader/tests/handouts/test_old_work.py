@@ -5,7 +5,8 @@
 update.
 
 The release's reference solutions serve as the learner's work. An update brings HEAD, without uncommitted changes.
-Each version of a solution is judged once, with the last release that had it.
+Each version of a solution is judged once, with the last release that had it. CI takes the latest release and one
+other, drawn at random; ./test --release takes all.
 """
 
 import json
@@ -16,6 +17,7 @@ import shutil
 import pytest
 from course_files import ROOT, TASKS, commands_of
 from releases import LATEST, RELEASES, commit_of
+from sampling import pick
 
 SEND = "labs/01-ownership/src/patina/send.hpp"
 # The starters whose code has changed since the latest release. Only for these may an update ask the learner to compare.
@@ -35,9 +37,11 @@ KNOWN_BUGS = {
     "0.6.0": {"5h.27"},
 }
 FOLLOWING = dict(zip(RELEASES.values(), [*list(RELEASES.values())[1:], "HEAD"]))
+SAMPLE = {LATEST, *pick(1, set(RELEASES) - {LATEST})}
 
 
-@pytest.fixture(params=RELEASES)
+@pytest.fixture(params=[pytest.param(version, marks=() if version in SAMPLE else pytest.mark.full)
+                        for version in RELEASES])
 def release(request):
     return commit_of(request.param)
 
