@@ -3,6 +3,8 @@
 
 #include <testkit/cluster/drawn_reads.hpp>
 
+#include <patina/cluster/question_codecs.hpp>
+
 #include <array>
 
 namespace testkit::cluster {

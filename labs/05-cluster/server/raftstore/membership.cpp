@@ -4,6 +4,7 @@
 #include <server/raftstore/membership.hpp>
 
 #include <patina/cluster/calls.hpp>
+#include <patina/cluster/question_codecs.hpp>
 
 namespace patina::cluster {
 

@@ -4,6 +4,7 @@
 #include <server/raftstore/snapshot_sender.hpp>
 
 #include <patina/cluster/calls.hpp>
+#include <patina/cluster/question_codecs.hpp>
 #include <patina/cluster/raft_codec.hpp>
 #include <patina/mvcc/safepoint.hpp>
 #include <patina/timer.hpp>

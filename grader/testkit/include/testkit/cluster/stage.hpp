@@ -24,6 +24,7 @@
 
 #include <patina/cluster/calls.hpp>
 #include <patina/cluster/command.hpp>
+#include <patina/cluster/question_codecs.hpp>
 #include <patina/cluster/region_rows.hpp>
 #include <server/pd/replica_planner.hpp>
 #include <testkit/check.hpp>

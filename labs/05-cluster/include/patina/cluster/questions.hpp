@@ -287,10 +287,4 @@ using Reply = std::variant<Trouble, mvcc::Answer, std::vector<Region>, mvcc::Tim
                            Noted, GroupId, PlanPage, ReadPoint, raft::Configuration, Advice,
                            Greeting, NodeList, std::vector<RegionSeen>, TimestampsAfterRestore>;
 
-// Their codecs are large, so they are compiled once (given/cluster/questions.cpp).
-extern template std::string to_bytes(const Question&);
-extern template std::string to_bytes(const Reply&);
-extern template std::optional<Question> from_bytes(std::string_view);
-extern template std::optional<Reply> from_bytes(std::string_view);
-
 }  // namespace patina::cluster

@@ -31,8 +31,8 @@ function(fuzzer name)  # the further arguments are the source files that the fuz
   set_target_properties(${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 endfunction()
 
-fuzzer(frames given/cluster/command.cpp given/cluster/log_record.cpp given/cluster/plan.cpp given/cluster/questions.cpp
-       given/cluster/raft_codec.cpp server/net/hello.cpp ../04-mvcc/given/storage/batch.cpp)
+fuzzer(frames given/cluster/command.cpp given/cluster/log_record.cpp given/cluster/plan.cpp given/cluster/raft_codec.cpp
+       given/codecs/question_codecs.cpp server/net/hello.cpp ../04-mvcc/given/storage/batch.cpp)
 fuzzer(http server/http/request.cpp server/http/url.cpp)
 fuzzer(options apps/patina/cli/config_file.cpp server/common/zoning.cpp server/net/asio_address.cpp)
 find_package(tomlplusplus 3.3 REQUIRED)
