@@ -102,6 +102,13 @@ SourceList Drafter::missing_given(const std::vector<Unit>& units) const {
   return missing;
 }
 
+// The units of these files of the draft, with only the given sources that their includes lead to.
+std::vector<Unit> Drafter::lean_units(const Draft& draft, const SourceList& files) const {
+  Joining lean = joining_;
+  lean.has_extras = false;
+  return draft.planner->plan(draft.flavour, files, lean);
+}
+
 // For each file of these tests, the number of given sources that it needs and the store lacks.
 std::map<const SourceFile*, std::size_t> Drafter::missing_counts(
     const std::vector<WantedTest>& tests) {
@@ -113,8 +120,12 @@ std::map<const SourceFile*, std::size_t> Drafter::missing_counts(
     for (const SourceFile* file : program.files) {
       SourceList own = program.helpers;
       own.push_back(file);
+      std::size_t& count = counts[file];
       for (const SourceFile* source : program.planner->given_for(program.flavour, own))
-        if (is_listed(missing, source)) ++counts[file];
+        if (is_listed(missing, source)) ++count;
+      // A preview of this file may have compiled the same sources in smaller units.
+      if (count >= postponed_sources_min)
+        count = std::min(count, missing_given(lean_units(program, own)).size());
     }
   }
   return counts;
@@ -176,9 +187,7 @@ void Drafter::plan(Draft& draft) {
   const std::size_t missing = missing_given(draft.units).size();
   if (missing < postponed_sources_min) return;
   // The extras let programs share units, but must not hold up the first result.
-  Joining lean = joining_;
-  lean.has_extras = false;
-  std::vector<Unit> units = draft.planner->plan(draft.flavour, files, lean);
+  std::vector<Unit> units = lean_units(draft, files);
   const std::size_t saved = missing - std::min(missing, missing_given(units).size());
   draft.lacks_extras = saved >= std::max(postponed_sources_min, missing / 3);
   if (draft.lacks_extras) draft.units = std::move(units);

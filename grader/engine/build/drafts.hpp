@@ -61,6 +61,7 @@ class Drafter {
 
  private:
   SourceList missing_given(const std::vector<Unit>& units) const;
+  std::vector<Unit> lean_units(const Draft& draft, const SourceList& files) const;
   std::map<const SourceFile*, std::size_t> missing_counts(const std::vector<WantedTest>& tests);
   void find_files(const std::vector<WantedTest>& tests);
   UnitPlanner& planner_for(const Lab& lab, const Task* task, Code code);
