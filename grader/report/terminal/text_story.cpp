@@ -57,7 +57,9 @@ std::string block(const Teller& teller, std::size_t count, const std::set<std::s
     left_out = 0;
   };
   for (std::size_t i = 0; i < count; ++i) {
-    if (!is_whole && !shown.contains(i)) {
+    // The note about a gap takes a line too, so a single line is shown instead.
+    const bool is_single = left_out == 0 && (i + 1 == count || shown.contains(i + 1));
+    if (!is_whole && !shown.contains(i) && !is_single) {
       ++left_out;
       continue;
     }

@@ -26,3 +26,14 @@ TEST_CASE("text: the steps and objects after the failing step are only counted")
   CHECK_FALSE(has(text, "step number 6"));
   CHECK(text.find("35 lines left out") < text.rfind("35 lines left out"));
 }
+
+TEST_CASE("text: a single step is shown, since a note that it was left out is no shorter") {
+  RunResult run = tests::failing_run();
+  Failure& failure = *run.labs[0].tasks[0].tests[1].failure;
+  load_catalogue(PATINA_ROOT);
+  for (int i = 4; i <= 60; ++i) {
+    failure.steps.push_back({i, "step number " + std::to_string(i), 0});
+    failure.failing_step = i;
+    CHECK_FALSE(has(text_report(run, tests::sample_course(), {}), " 1 lines left out"));
+  }
+}
