@@ -8,6 +8,7 @@
 #include <grader/engine/judge/blame.hpp>
 #include <grader/engine/judge/build_cause.hpp>
 #include <grader/engine/judge/error_advice.hpp>
+#include <grader/engine/judge/failing_test.hpp>
 #include <grader/engine/judge/gate.hpp>
 #include <grader/engine/judge/unclosed.hpp>
 #include <grader/report/diagnostics/compiler_error.hpp>
@@ -149,6 +150,7 @@ void blame_build(const Course& course, Tree tree, Program& program) {
   const std::string compiler_file = error.file;
   if (tree == Tree::labs && !program.tests.front()->is_own())
     trace_to_learner(course, task, program.built.output, error);
+  const std::string user = test_behind_error(course, task, error);
   for (TestResult* result : program.results) {
     result->verdict = Verdict::build;
     result->message = say("engine.build", error.sentence);
@@ -160,6 +162,8 @@ void blame_build(const Course& course, Tree tree, Program& program) {
     failure.file = error.file;
     failure.line = error.line;
     failure.detail = error.excerpt;
+    if (!user.empty() && user != result->id)
+      failure.detail += say("compiler.other-test", user) + "\n";
     result->failure = std::move(failure);
   }
 }

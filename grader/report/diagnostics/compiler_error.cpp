@@ -190,6 +190,12 @@ CompilerError first_error(std::string_view output, const fs::path& root) {
   error.line = blamed.place.line;
   error.column = blamed.place.column;
   error.excerpt = excerpt_of(*report, blamed, root);
+  for (const Diagnostic& way : report->led_here) {
+    const Place place = place_of(way, root);
+    if (place.owner != Owner::test) continue;
+    error.test_file = place.file;
+    error.test_line = place.line;
+  }
   for (const Diagnostic& note : report->notes) {
     const Place place = place_of(note, root);
     if (place.owner != Owner::learner) continue;

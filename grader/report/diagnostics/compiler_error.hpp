@@ -27,6 +27,8 @@ struct CompilerError {
   std::string advice;      // what to do; left to the caller
   std::string noted_file;  // of the first note about a line of the learner's, if there is one
   unsigned noted_line = 0;
+  std::string test_file;  // of the outermost line of a test that instantiated the template, if any
+  unsigned test_line = 0;
 };
 
 CompilerError first_error(std::string_view output, const std::filesystem::path& root);

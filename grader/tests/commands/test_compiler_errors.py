@@ -36,3 +36,9 @@ def test_an_error_that_stops_only_some_tests_says_what_to_do(course, grade):
     assert re.search(r"FAIL 1h.07 (WRONG|CRASH)", done.stdout)
     assert re.search(r"fails too, at \S+ref_split.hpp:\d+\n.*\n.*write auto& to refer to the original", done.stdout)
     assert re.search("error: could not convert this value from", done.stderr)
+
+
+def test_an_error_under_the_title_of_another_test_names_the_test_that_met_it(course, grade):
+    slip(course, "1a", "box.hpp", r"(  T\* operator->\(\) \{\n(?:.*//.*\n)*    return )", r"\1*")
+    assert "the test 1a.03 uses this code" in grade("run", "1a.01", course=course, status=3).stdout
+    assert "uses this code" not in grade("run", "1a.03", course=course, status=3).stdout
