@@ -161,7 +161,11 @@ class WatchLoop {
     {
       const os::Interruption interruption([this] { return what_to_stop(); });
       run = judge(course_, request, progress_line(context_));
-      if (!request.is_preview) check_library_use(course_, request, run, progress_line(context_));
+      const TestResult* const failure = request.is_preview ? nullptr : most_direct_failure(run);
+      // The search for the cause compiles again, so a crash that no preview has found comes first.
+      if (failure != nullptr && is_failure_unknown_ && is_unexplained_crash(*failure))
+        screen_.show_preview(run);
+      if (failure != nullptr) check_library_use(course_, request, run, progress_line(context_));
     }
     take_event(0);
     if (has_save()) throw os::Interrupted();

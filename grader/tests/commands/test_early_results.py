@@ -58,6 +58,18 @@ def test_watch_shows_a_cheap_failure_before_it_builds_what_is_dear(course, dear_
     assert "1a.11" not in recorded(course)
 
 
+def test_watch_shows_a_late_crash_before_it_looks_for_the_cause(course):
+    """Only a self-assignment crashes. Its test comes so late that the previews do not reach it."""
+    solve(course, "1a")
+    edit(course / "labs" / BOX, r"if \(this == &other\)", r"\g<0> std::vector<int>()[0] = 1; \g<0>")
+    edit(course / "labs" / BOX, "^#include <utility>", r"\g<0>\n#include <vector>")
+    with Watching(course, "1a") as watch:
+        early, whole = watch.screen_with("FAIL"), watch.whole_screen()
+    print(early, whole)
+    assert re.match(rf"(?s)FAIL 1a.\d+ CRASH.*{PREVIEW}", early) and "index" not in early
+    assert "index" in whole
+
+
 def test_rounds_give_the_verdicts_of_a_single_build(course, grade, dear_test):
     break_from_raw(course)
     before = len(compiled_units(course))
