@@ -27,6 +27,8 @@ std::string library_sentence(const std::string& line) {
   if (at == std::string::npos || !has(line, "/c++/")) return "";
   const std::string condition = line.substr(at);
   if (has(condition, "_M_is_engaged")) return say("checked.optional");
+  if (has(condition, "get() != pointer()") || has(line, "__shared_ptr_deref"))
+    return say("checked.null");
   if (has(condition, "empty()")) return say("checked.empty");
   if (has(line, "operator[]")) return say("checked.index");
   return say("checked.other", condition);

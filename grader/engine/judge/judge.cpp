@@ -121,6 +121,14 @@ std::string named_rule(const Story& story, Verdict verdict) {
   return is_red(verdict) && !story.ended ? story.step_rule : "";
 }
 
+// A segmentation fault with only frames of libraries comes after its cause, so these say nothing.
+std::string crash_stack(const Evidence& evidence) {
+  const std::string& stack = evidence.story.stack;
+  if (evidence.ended.signal == SIGSEGV && !stack.empty() && course_frames(stack).empty())
+    return say("judge.crash-elsewhere");
+  return plain_stacks(stack);
+}
+
 Failure failure_from(const Evidence& evidence, Verdict verdict) {
   const Story& story = evidence.story;
   Failure failure;
@@ -145,14 +153,17 @@ Failure failure_from(const Evidence& evidence, Verdict verdict) {
     if (const auto frame = frame_at_limit(evidence)) blame_own_line(frame->place, failure);
   }
   if (verdict == Verdict::crash || (verdict == Verdict::memory && failure.detail.empty()))
-    failure.detail = plain_stacks(story.stack);
+    failure.detail = crash_stack(evidence);
   if (failure.file.starts_with("grader/testkit/")) {  // nothing there is to be fixed
     failure.file.clear();
     failure.line = 0;
   }
+  // If an assertion blames no line, only its callers lead to the mistake.
+  const bool needs_callers =
+      !story.thrown.empty() || (story.assertion && story.assertion->failure.line == 0);
   blame_own_line(failure.detail.empty() ? story.stack : failure.detail, failure);
   if (verdict == Verdict::wrong && failure.detail.empty())
-    failure.detail = (story.thrown.empty() ? "" : plain_stacks(story.stack)) + story.notes;
+    failure.detail = (needs_callers ? plain_stacks(story.stack) : "") + story.notes;
   return failure;
 }
 

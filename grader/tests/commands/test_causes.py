@@ -83,6 +83,24 @@ def test_run_searches_no_further_after_a_crash_that_the_library_explains(course,
     assert "empty std::optional" in done.stdout and "Looking for" not in done.stderr
 
 
+@pytest.mark.parametrize("null", ["*std::unique_ptr<int>()", "*std::shared_ptr<int>()", "std::unique_ptr<int[]>()[0]"])
+def test_a_null_smart_pointer_is_called_null(course, grade, null):
+    slip(course, "1a", "box.hpp", MAKE, rf"{null} = 1; \g<0>")
+    assert "holds a null pointer" in grade("run", "1a.01", course=course, status=1).stdout
+
+
+def test_an_assertion_that_blames_no_line_shows_its_callers(course, grade):
+    place = slip(course, "1a", "box.hpp", r"other\.take\(where\)", "take(where)")
+    assert re.search(rf"#\d Box::Box at \S+{place}\n", grade("run", "1a.07", course=course, status=1).stdout)
+
+
+def test_a_crash_in_a_library_is_not_explained_by_its_frames(course, grade):
+    code = "std::thread(std::fclose, nullptr).join();"
+    slip(course, "1a", "box.hpp", MAKE, rf"{code} \g<0>")
+    edit(course / "labs" / BOX, "^#include <utility>", r"\g<0>\n#include <thread>")
+    assert "It crashed outside your code" in grade("run", "1a.01", course=course, status=1).stdout
+
+
 def test_run_searches_no_further_after_an_assertion(course, grade, rechecks):
     slip(course, "1a", "box.hpp", MAKE, r'PATINA_ASSERT(false, "planted"); \g<0>')
     done = grade("run", "1a.01", course=course, status=1)
