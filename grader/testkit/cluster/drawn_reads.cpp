@@ -3,7 +3,7 @@
 
 #include <testkit/cluster/drawn_reads.hpp>
 
-#include <patina/cluster/question_codecs.hpp>
+#include <patina/codecs/question_codecs.hpp>
 
 #include <array>
 

@@ -3,7 +3,7 @@
 
 #include <testkit/cluster/follower_cases.hpp>
 
-#include <patina/cluster/question_codecs.hpp>
+#include <patina/codecs/question_codecs.hpp>
 #include <patina/mvcc/execute.hpp>
 #include <testkit/cluster/drawn_reads.hpp>
 #include <testkit/reach.hpp>

@@ -3,7 +3,7 @@
 
 #include <testkit/cluster/node_payload.hpp>
 
-#include <patina/cluster/question_codecs.hpp>
+#include <patina/codecs/question_codecs.hpp>
 #include <testkit/cluster/frame_payload.hpp>
 
 namespace testkit::cluster {

@@ -4,8 +4,8 @@
 #include <server/client/asker.hpp>
 
 #include <patina/cluster/calls.hpp>
-#include <patina/cluster/question_codecs.hpp>
 #include <patina/cluster/region_map.hpp>
+#include <patina/codecs/question_codecs.hpp>
 #include <patina/timer.hpp>
 #include <server/client/routing.hpp>
 

@@ -3,7 +3,7 @@
 
 #include <server/node/rpc_dispatcher.hpp>
 
-#include <patina/cluster/question_codecs.hpp>
+#include <patina/codecs/question_codecs.hpp>
 #include <patina/mvcc/execute.hpp>
 #include <server/raftstore/answer_plan.hpp>
 #include <server/raftstore/key_span.hpp>

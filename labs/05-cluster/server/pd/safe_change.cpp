@@ -4,7 +4,7 @@
 #include <server/pd/safe_change.hpp>
 
 #include <patina/cluster/calls.hpp>
-#include <patina/cluster/question_codecs.hpp>
+#include <patina/codecs/question_codecs.hpp>
 #include <patina/timer.hpp>
 #include <server/pd/caught_up.hpp>
 

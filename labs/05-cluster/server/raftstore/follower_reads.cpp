@@ -4,7 +4,7 @@
 #include <server/raftstore/follower_reads.hpp>
 
 #include <patina/cluster/calls.hpp>
-#include <patina/cluster/question_codecs.hpp>
+#include <patina/codecs/question_codecs.hpp>
 #include <patina/timer.hpp>
 #include <server/raftstore/read_rules.hpp>
 

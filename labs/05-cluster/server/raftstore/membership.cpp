@@ -4,7 +4,7 @@
 #include <server/raftstore/membership.hpp>
 
 #include <patina/cluster/calls.hpp>
-#include <patina/cluster/question_codecs.hpp>
+#include <patina/codecs/question_codecs.hpp>
 
 namespace patina::cluster {
 

@@ -4,7 +4,7 @@
 #include <server/raftstore/peer_probes.hpp>
 
 #include <patina/cluster/calls.hpp>
-#include <patina/cluster/question_codecs.hpp>
+#include <patina/codecs/question_codecs.hpp>
 
 #include <utility>
 

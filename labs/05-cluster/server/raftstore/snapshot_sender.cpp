@@ -4,8 +4,8 @@
 #include <server/raftstore/snapshot_sender.hpp>
 
 #include <patina/cluster/calls.hpp>
-#include <patina/cluster/question_codecs.hpp>
 #include <patina/cluster/raft_codec.hpp>
+#include <patina/codecs/question_codecs.hpp>
 #include <patina/mvcc/safepoint.hpp>
 #include <patina/timer.hpp>
 #include <server/raftstore/snapshot_pages.hpp>

@@ -24,8 +24,8 @@
 
 #include <patina/cluster/calls.hpp>
 #include <patina/cluster/command.hpp>
-#include <patina/cluster/question_codecs.hpp>
 #include <patina/cluster/region_rows.hpp>
+#include <patina/codecs/question_codecs.hpp>
 #include <server/pd/replica_planner.hpp>
 #include <testkit/check.hpp>
 #include <testkit/cluster/members.hpp>

@@ -3,7 +3,7 @@
 
 // Traces of whole clusters are read by people.
 #include <patina/cluster/frame.hpp>
-#include <patina/cluster/question_codecs.hpp>
+#include <patina/codecs/question_codecs.hpp>
 #include <testkit/cluster/members.hpp>
 
 #include <testkit/catch.hpp>

@@ -9,7 +9,7 @@
 #include <patina/cluster/command.hpp>
 #include <patina/cluster/frame.hpp>
 #include <patina/cluster/log_record.hpp>
-#include <patina/cluster/question_codecs.hpp>
+#include <patina/codecs/question_codecs.hpp>
 #include <patina/storage/batch.hpp>
 #include <server/net/hello.hpp>
 

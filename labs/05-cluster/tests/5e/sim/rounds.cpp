@@ -3,7 +3,7 @@
 
 // 5e: how many questions a request costs, while routes are known, old, or cut off.
 #include <patina/cluster/calls.hpp>
-#include <patina/cluster/question_codecs.hpp>
+#include <patina/codecs/question_codecs.hpp>
 #include <server/client/cluster_service.hpp>
 #include <testkit/catch.hpp>
 #include <testkit/cluster/check_equal.hpp>
