@@ -32,12 +32,12 @@ os::Completed compile_course_file(const SourceFile& file, bool is_test, const st
   if (first.status == 0 || !has_error_in(first.output, file.path)) return first;
 
   os::Completed last = first;
-  std::set<std::string> names;
+  Clashes known;
   for (int retry = 0; retry < clash_retries_max && last.status != 0; ++retry) {
-    const std::size_t known = names.size();
-    names.merge(ambiguous_names(last.output));
-    if (names.size() == known) break;
-    last = compile_copy(with_own_names(file.text, names));
+    const Clashes clashes = with_clashes_of(last.output, known);
+    if (clashes == known) break;
+    known = clashes;
+    last = compile_copy(with_own_names(file.text, known));
   }
   // As a last resort, compile the test without wrapping it in a namespace. A teacher's test may
   // need to be in the global namespace, for instance to specialise a template.

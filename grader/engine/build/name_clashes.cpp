@@ -15,6 +15,7 @@ namespace {
 
 constexpr std::string_view test_namespace_prefix = "patina_unit_";
 constexpr std::string_view testkit_scope = "testkit::";
+constexpr std::string_view course_directive = "\nusing namespace patina";
 constexpr std::size_t test_namespace_digits = 8;
 
 // Does the file open a library's namespace? If the file were wrapped in a test namespace, it would
@@ -24,26 +25,40 @@ bool extends_a_library(const std::string& text) {
          has(text, "\nnamespace Catch") || has(text, "\nnamespace std");
 }
 
-// GCC: "call of overloaded 'name(int)' is ambiguous". Clang: "call to 'name' is ambiguous".
-// Both: "reference to 'name' is ambiguous". The quotation marks depend on the locale.
-// Inside a template, GCC ends the line with an option's name.
-std::string ambiguous_name_in(const std::string& line) {
+// Adds the name that follows `opening`, if the line reports it as ambiguous. The quotation marks
+// depend on the locale. Inside a template, GCC ends the line with an option's name.
+void add_ambiguous_name(const std::string& line, std::string_view opening,
+                        std::set<std::string>& names) {
   static constexpr std::string_view letters =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
   if (!line.ends_with(" is ambiguous") && !line.ends_with(" is ambiguous [-Wtemplate-body]"))
-    return "";
-  for (const std::string_view opening :
-       {"error: call of overloaded ", "error: call to ", "error: reference to "}) {
-    const std::size_t at = line.find(opening);
-    if (at == std::string::npos) continue;
-    const std::size_t begin = line.find_first_of(letters, at + opening.size());
-    return line.substr(begin, line.find_first_not_of(letters, begin) - begin);
-  }
-  return "";
+    return;
+  const std::size_t at = line.find(opening);
+  if (at == std::string::npos) return;
+  const std::size_t begin = line.find_first_of(letters, at + opening.size());
+  names.insert(line.substr(begin, line.find_first_not_of(letters, begin) - begin));
 }
 
 bool is_member_or_qualified(std::string_view before) {
   return before.ends_with('.') || before.ends_with("->") || before.ends_with("::");
+}
+
+// A test's `using namespace patina` makes the course's names look global. There they meet the
+// learner's global names, and those of a directive such as `using namespace std::chrono`. This adds
+// a using-declaration for each of `names` to the test's last such line, so that lookup ends there.
+std::string with_declarations(std::string text, const std::set<std::string>& names) {
+  std::string directives;
+  std::size_t end = 0;
+  for (std::size_t at = text.find(course_directive); at != std::string::npos;
+       at = text.find(course_directive, end)) {
+    end = std::min(text.find(';', at), text.size() - 1) + 1;
+    directives.append(text, at, end - at);
+  }
+  std::erase(directives, '\n');
+  if (directives.empty() || names.empty()) return text;
+  std::string added = " namespace patina_names { " + directives + " }";
+  for (const std::string& name : names) added += " using patina_names::" + name + ";";
+  return text.insert(end, added);
 }
 
 }  // namespace
@@ -99,32 +114,35 @@ std::string without_test_namespaces(const std::string& output) {
   return rest;
 }
 
-std::set<std::string> ambiguous_names(const std::string& output) {
-  std::set<std::string> names;
-  for (const std::string& line : lines_of(output)) names.insert(ambiguous_name_in(line));
-  names.erase("");
-  return names;
+Clashes with_clashes_of(const std::string& output, Clashes known) {
+  for (const std::string& line : lines_of(output)) {
+    add_ambiguous_name(line, "error: call of overloaded ", known.calls);  // GCC
+    add_ambiguous_name(line, "error: call to ", known.calls);             // Clang
+    add_ambiguous_name(line, "error: reference to ", known.references);
+  }
+  return known;
 }
 
 // There are two cases. Given code is in the same namespace as the learner's code, so the given
 // code's clashing helper is renamed. A test is in another namespace, and finds the learner's
 // function only by argument-dependent lookup. There the call f(x) is rewritten as (f)(x), which
 // turns that lookup off.
-std::string with_own_names(const std::string& text, const std::set<std::string>& names) {
+std::string with_own_names(const std::string& text, const Clashes& clashes) {
   const bool shares_namespace = has(text, "\nnamespace patina");
   std::string copy;
   Lexer lexer(text);
   while (const Token token = lexer.next()) {
     const std::string word(token.text);
-    const bool clashes = names.contains(word) && !is_member_or_qualified(copy);
-    if (clashes && shares_namespace)
+    const bool is_plain = !is_member_or_qualified(copy);
+    const bool is_in_call = is_plain && clashes.calls.contains(word);
+    if (shares_namespace && (is_in_call || (is_plain && clashes.references.contains(word))))
       copy += word + "_of_given_code";
-    else if (clashes && text[token.offset + word.size()] == '(')
+    else if (is_in_call && text[token.offset + word.size()] == '(')
       copy += "(" + word + ")";
     else
       copy += word;
   }
-  return copy;
+  return shares_namespace ? copy : with_declarations(copy, clashes.references);
 }
 
 }  // namespace grader

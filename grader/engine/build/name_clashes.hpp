@@ -10,8 +10,8 @@
 //                                  original file instead of its copy
 //   scoped_test(path, text)        a copy of the test file, wrapped in its test_namespace()
 //   without_test_namespaces(text)  a compiler's output, with these namespaces removed from names
-//   ambiguous_names(output)        the names that the compiler reported as ambiguous
-//   with_own_names(text, names)    a copy in which `names` cannot resolve to a learner's function
+//   with_clashes_of(output, known) `known`, and the names that the compiler reported as ambiguous
+//   with_own_names(text, clashes)  a copy in which these names mean what their author meant
 //
 // Invariant: a copy has the line numbers of its original. Thread rule: pure functions.
 #pragma once
@@ -26,7 +26,14 @@ std::string line_directive(std::size_t line, const std::string& path);
 std::string scoped_test(const std::string& path, const std::string& text);
 std::string without_test_namespaces(const std::string& output);
 
-std::set<std::string> ambiguous_names(const std::string& output);
-std::string with_own_names(const std::string& text, const std::set<std::string>& names);
+struct Clashes {
+  std::set<std::string> calls;       // several functions of this name fit a call equally well
+  std::set<std::string> references;  // the name means two things that are not both functions
+
+  bool operator==(const Clashes&) const = default;
+};
+
+Clashes with_clashes_of(const std::string& output, Clashes known = {});
+std::string with_own_names(const std::string& text, const Clashes& clashes);
 
 }  // namespace grader

@@ -119,7 +119,7 @@ TEST_CASE("2h.08 select has no favourite among ready cases, and select_biased ta
     all.push_back(&many.emplace_back(i == 3 || i == 67 ? from : idle.receiver, ignore));
   for (std::size_t first = 0; first < 70; ++first) {
     REQUIRE(outcome(into.send(0)) == "done");
-    const auto chosen = choose(all, first, Patience::none());
+    const auto chosen = patina::choose(all, first, Patience::none());
     REQUIRE(chosen == (first > 3 && first <= 67 ? 67U : 3U));
     all[*chosen]->finish();
   }

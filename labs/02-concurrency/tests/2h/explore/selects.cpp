@@ -44,7 +44,8 @@ TEST_CASE("2h.09 A select that sleeps is woken by whichever channel gets a messa
     std::vector<SelectCase*> all;
     while (all.size() < 40)
       all.push_back(&many.emplace_back(all.size() < 39 ? idle.receiver : last.receiver, ignore));
-    rt::thread thread([&] { check(choose(all, 0, Patience::forever()) == 39U, "it is woken"); });
+    rt::thread thread(
+        [&] { check(patina::choose(all, 0, Patience::forever()) == 39U, "it is woken"); });
     explore::await_sleep_of_others();
     check(last.sender.send(7).has_value(), "there is a receiver");
     thread.join();
