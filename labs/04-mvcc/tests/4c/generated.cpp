@@ -12,6 +12,7 @@
 
 using namespace testkit;
 using namespace patina::mvcc;
+using testkit::mvcc::add_ordinary_lock;
 using testkit::mvcc::DrawnHistory;
 using testkit::mvcc::DrawnTable;
 using testkit::mvcc::KeyHistory;
