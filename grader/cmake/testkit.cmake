@@ -22,11 +22,14 @@ add_library(testkit STATIC EXCLUDE_FROM_ALL ${PATINA_TESTKIT_SOURCES})
 target_link_libraries(testkit PUBLIC testkit_include PRIVATE patina_mode patina_strict)
 set_target_properties(testkit PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)  # compiles in 40 % of the time
 
-# This library generates sequences of operations for tests, and counts the work and memory that judged code uses. This
-# is not a unity build, so that only a program that counts work links work.cpp.
+# This library generates sequences of operations for tests, and counts the work and memory that judged code uses. Only
+# a program that counts work can link work.cpp, so that file and its caller entry_race.cpp stay out of the unity build.
 file(GLOB sources CONFIGURE_DEPENDS "${PATINA_TESTKIT}/generated/*.cpp")
 add_library(testkit_generated STATIC EXCLUDE_FROM_ALL ${sources})
 target_link_libraries(testkit_generated PUBLIC testkit PRIVATE patina_strict)
+set_target_properties(testkit_generated PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+set_source_files_properties("${PATINA_TESTKIT}/generated/work.cpp" "${PATINA_TESTKIT}/generated/entry_race.cpp"
+                            PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # What a program that counts work needs (testkit/work.hpp): options for its own files, options for the linker, and the
 # object file of testkit_counted.

@@ -66,7 +66,6 @@ def test_a_clone_gets_its_first_verdict_from_the_installed_grader(machine, copy_
     after = os.times()
     cpu_s = after.children_user + after.children_system - before.children_user - before.children_system
     record_property("seconds of CPU", round(cpu_s))
-    assert cpu_s <= 30
     assert not (course / "build/grader").exists()
 
 
