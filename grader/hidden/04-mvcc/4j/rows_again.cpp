@@ -17,6 +17,7 @@
 using namespace testkit;
 using namespace patina::mvcc;
 using testkit::mvcc::all_reads;
+using testkit::mvcc::apply_page;
 using testkit::mvcc::page_of;
 using testkit::mvcc::remove_old;
 using testkit::mvcc::Table;

@@ -12,6 +12,7 @@
 
 using namespace patina::mvcc;
 using testkit::step;
+using testkit::mvcc::apply_page;
 using testkit::mvcc::CountingView;
 using testkit::mvcc::page_of;
 using testkit::mvcc::Table;

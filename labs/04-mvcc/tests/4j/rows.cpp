@@ -11,6 +11,7 @@
 using namespace patina::mvcc;
 using testkit::step;
 using testkit::mvcc::all_reads;
+using testkit::mvcc::apply_page;
 using testkit::mvcc::Table;
 
 // Collects, and gives the number of records that went. Whatever else a test checks, no read
