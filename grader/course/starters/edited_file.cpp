@@ -54,6 +54,23 @@ TokenIterator past_token(TokenIterator first, TokenIterator last, std::string_vi
   return found == last ? last : found + 1;
 }
 
+// The learner has to change some definitions, such as deque_is_there from false to true. Of such a
+// line, only the part before the value has to stay.
+TokenIterator past_fixed_part(TokenIterator first, TokenIterator last) {
+  if (first->text == "inline" || first->text == "concept" || first->text == "using")
+    return past_token(first, last, "=");
+  return first->text.starts_with("PATINA_UNSAFE_") ? past_token(first, last, ",") : last;
+}
+
+// Does a stub follow in the block of `first`? Then `first` is in a function that the learner
+// rewrites, and no other code can need it.
+bool precedes_stub(TokenIterator first, TokenIterator end) {
+  for (auto at = first; at != end && (at->text != "}" || at->depth > first->depth); ++at)
+    if (at->text == "not_implemented" && at->depth == first->depth && !at->is_in_directive)
+      return true;
+  return false;
+}
+
 }  // namespace
 
 std::string_view EditedFile::text_at(std::size_t index) const {
@@ -88,15 +105,13 @@ std::vector<LostLine> lost_lines(const Course& course, const EditedFile& file) {
   // Points into the learner's file, just past the last line that was matched with a starter line.
   auto next = file.tokens.begin();
   for (auto first = starter.begin(), last = first; first != starter.end(); first = last) {
-    if (first->text == "not_implemented") {
+    if (precedes_stub(first, starter.end())) {
       while (last != starter.end() && (last->text != "}" || last->depth > first->depth)) ++last;
       while (next != end && (next->text != "}" || next->depth > first->depth)) ++next;
       continue;
     }
     while (last != starter.end() && last->line == first->line) ++last;
-    // The learner has to change some constants, such as deque_is_there from false to true. So an
-    // `inline` constant is compared only up to its "=".
-    const auto needed = first->text == "inline" ? past_token(first, last, "=") : last;
+    const auto needed = past_fixed_part(first, last);
     if (const auto found = std::search(next, end, first, last, has_same_text); found != end) {
       next = found + (last - first);
     } else if (first->text != "PATINA_TODO" && !has_tokens(file.tokens, first, needed)) {

@@ -4,6 +4,7 @@
 // Tests of the reports on a beginner's build errors. The real compiler and linker build a small
 // course with one mistake.
 #include <grader/course/starters/edited_file.hpp>
+#include <grader/course/starters/starter_files.hpp>
 #include <grader/course/text.hpp>
 #include <grader/engine/judge/blame.hpp>
 #include <grader/engine/os/os.hpp>
@@ -152,4 +153,20 @@ TEST_CASE("Code beside a stub is the learner's unless the starter has it too") {
   CHECK(is_noticed("return 0;", "return 1;", 10));
   CHECK_FALSE(is_noticed("const {", "const {  // later", 6));
   CHECK_FALSE(is_noticed("return 0;", "return\n0;", 10));
+}
+
+TEST_CASE("A right solution is not blamed for a line that it has replaced") {
+  const Course course = load_course(PATINA_ROOT);
+  for (const Lab& lab : course.labs) {
+    for (const Starter& starter : derive_starters(course.root, lab)) {
+      // These starters have whole functions that are wrong on purpose.
+      if (starter.path.ends_with("/token.hpp") || has(starter.path, "/oncall/")) continue;
+      const EditedFile solved{starter.path, read_edited(course, starter.solution).tokens};
+      std::string lost;
+      for (const LostLine& line : lost_lines(course, solved)) lost += line.text + "\n";
+      INFO(starter.path);
+      INFO(lost);
+      CHECK(lost.empty());
+    }
+  }
 }
