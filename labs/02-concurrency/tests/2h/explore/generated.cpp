@@ -7,8 +7,6 @@
 #include <testkit/drawn_selects.hpp>
 #include <testkit/explore/held_clock.hpp>
 
-using namespace testkit;
-
 namespace testkit::drawn_selects {
 
 static const Reach reach("2h", {"send", "try_send", "send_until", "recv", "try_recv", "recv_until",
@@ -186,11 +184,8 @@ class Program {
   bool is_settled_ = true;  // nothing has happened since all threads slept
 };
 
-}  // namespace testkit::drawn_selects
-
 TEST_CASE("2h.29 In any mix of selects and plain calls, each waits only while no case is ready",
           "[2h.29]") {
-  using drawn_selects::Program;
   DrawnPrograms programs{.count = 2400, .length_max = 9, .executions_each = 2};
   programs.memory = explore::Memory::sequential;
   programs.spurious_max = 0;
@@ -199,3 +194,5 @@ TEST_CASE("2h.29 In any mix of selects and plain calls, each waits only while no
   if (explore_programs(programs, exact))
     explore_programs({.count = 200, .length_max = 7, .executions_each = 4}, weak);
 }
+
+}  // namespace testkit::drawn_selects
