@@ -26,6 +26,7 @@ TEST_CASE("An ambiguous name is found in the words of either compiler, also insi
 TEST_CASE("A test finds the contract's names, whatever a learner's header makes global") {
   const TempFolder folder;
   write_text(folder.path() / "learner.hpp", R"(
+#define TEST_CASE(title) void test()
 namespace library { enum class choose { earliest }; }
 using namespace library;
 struct Row {};
@@ -37,9 +38,11 @@ namespace patina::mvcc { struct Row { static constexpr int columns = 2; }; }
   test.text = R"(#include "learner.hpp"
 using namespace patina;  // for choose
 using namespace patina::mvcc;
-static_assert(choose(7) == 7);
-static_assert(Row::columns == 2);
-static_assert(__LINE__ == 6);
+TEST_CASE("It compiles") {
+  static_assert(choose(7) == 7);
+  static_assert(Row::columns == 2);
+  static_assert(__LINE__ == 7);
+}
 )";
   write_text(test.path, test.text);
   Unit unit;
