@@ -63,13 +63,16 @@ std::string unqualified_name(std::string_view symbol) {
   return name;
 }
 
-// The names in quotation marks. Capitalised names, which are types, are sorted to the end.
+// The names in quotation marks, without built-in types, which nobody declares. Capitalised names,
+// which are types, are sorted to the end.
 std::vector<std::string> names_quoted_in(const std::string& sentence) {
   static const Pattern quote("(?:`|'|‘)(.*?)(?:'|’|$)");
+  constexpr std::string_view built_in = "void bool char short int long unsigned float double auto";
   std::vector<std::string> names;
-  for (const Pattern::Found& found : quote.all(sentence))
-    if (std::string name = unqualified_name(found[1]); !name.empty())
-      names.push_back(std::move(name));
+  for (const Pattern::Found& found : quote.all(sentence)) {
+    std::string name = unqualified_name(found[1]);
+    if (!name.empty() && !mentions_word(built_in, name)) names.push_back(std::move(name));
+  }
   std::ranges::stable_partition(names, [](const std::string& name) { return name.front() > 'Z'; });
   return names;
 }

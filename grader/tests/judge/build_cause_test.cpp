@@ -41,7 +41,7 @@ struct SlippedCourse : CourseFixture {
     folder.write(slipped_file, text.replace(text.find(right), right.size(), wrong));
   }
 
-  TestResult build() const {
+  TestResult build(const std::string& end_of_test = "") const {
     const std::string test = "labs/01-ownership/tests/1a/box.cpp";
     folder.write("labs/01-ownership/include/given.hpp", R"(#pragma once
 #define GIVEN_SIZE(x) (x).size()
@@ -55,7 +55,7 @@ int test(patina::Box& box, const patina::Box& same) {
   static_assert(noexcept(box.drop()));
   return same.get() + box.count();
 }
-)");
+)" + end_of_test);
     os::Command command;
     command.arguments = {"g++", "-std=c++20", "-g", "-o", folder / "program"};
     for (const std::string source : {test.c_str(), "second.cpp", "main.cpp"})
@@ -110,6 +110,13 @@ TEST_CASE("An error of the compiler or the linker names the line of the learner'
     CHECK(result.failure->line == slip.line);
     CHECK(has(result.message, slip.told));
   }
+}
+
+TEST_CASE("A built-in type that an error quotes is not taken for a learner's declaration") {
+  const TestResult result = SlippedCourse("// end", "").build("void f() { if (void()) {} }\n");
+  INFO(result.message);
+  CHECK(has(result.message, "could not convert"));
+  CHECK_FALSE(has(result.message, "declaration of void"));
 }
 
 TEST_CASE("An error in a coroutine names the word that is missing") {
