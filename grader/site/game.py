@@ -25,7 +25,8 @@ HOW_TO_INSTALL = "With micromamba, mamba or conda (docs/install.md), `grader/sit
 
 ATTACK = ["attack_file", "faulty_raft", "filmed_run", "harm", "script_text", "script_view", "search_rules",
           "watched_run"]
-RAFT = ["digests", "drive", "ensemble", "node_picture", "noted_node", "print", "promises", "script", "solo"]
+RAFT = ["digests", "drive", "ensemble", "node_picture", "node_traffic", "noted_node", "print", "promises", "script",
+        "solo"]
 SOURCES = [*(f"grader/testkit/attack/{name}.cpp" for name in ATTACK),
            *(f"grader/testkit/raft/{name}.cpp" for name in RAFT),
            "grader/testkit/channel.cpp", "grader/testkit/notes.cpp", "grader/testkit/transcript.cpp",
