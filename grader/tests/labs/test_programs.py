@@ -3,6 +3,7 @@
 
 """Every program of the labs compiles on the reference, where warnings are errors."""
 
+import importlib
 import json
 
 import pytest
@@ -19,3 +20,13 @@ def test_every_program_compiles(root, build, record_property):
     for target in targets:
         own = [command for command in commands if f"/{target}.dir/" in command]
         assert own and all(" -Wall " in command and " -Werror " in command for command in own), target
+
+
+def test_the_game_lists_all_its_sources(root, run, tmp_path, monkeypatch):
+    """Links them for this machine, since only the stage `site` has emscripten."""
+    monkeypatch.syspath_prepend(root / "grader/site")
+    game = importlib.import_module("game")
+    source = "".join(f'#include "{file}"\n' for file in game.SOURCES) + 'int main() { return *view(""); }\n'
+    run("c++", "-std=c++20", "-ffunction-sections", "-fdata-sections", "-Wl,--gc-sections", "-o", tmp_path / "game",
+        *(f"-I{folder}" for folder in game.INCLUDES), "-xc++", "-", input=source, cwd=root)
+    assert (tmp_path / "game").exists()
