@@ -86,8 +86,7 @@ def home(has_game: bool) -> str:
         "name": "Patina",
         "text": "Build a small TiKV in C++20",
         "tagline": "A sharded, replicated, transactional key-value store, with a grader that replays every failure. "
-                   "You begin with Rust's Box, Rc and Send, and learn to make C++ catch mistakes with memory and "
-                   "threads.",
+                   "You begin with Rust's rules of ownership.",
         "actions": actions,
         "image": image,
     }
