@@ -30,7 +30,7 @@ def test_a_cluster_runs_after_one_task(grade, copy_course, scratch):
     output = demo().stdout
     assert "Your code runs for: 5b." in output
     assert "does not compile: 5d." in output
-    assert re.search("still to do: .*3f.*5f", output)
+    assert re.search("not done yet: .*3f.*5f", output)
     assert "k = seven" in output
     assert b"written by the learner" in program.read_bytes()
 
