@@ -131,8 +131,19 @@ def test_watch_fits_80_by_24(language, guest, request):
     (guest / "grade").write_text(f'#!/bin/sh\nstty rows 24 cols 80\nexec "{ROOT}/build/grader/grader" "$@"\n')
     watch = Typed(guest, ["watch"], {"PATINA_LANG": language, "TERM": "xterm", "NO_COLOR": "1"})
     request.addfinalizer(watch.kill)
-    for count, key in enumerate(["", *"nnnnnnl"], 2):  # count from 2, since a preview screen is printed first
+
+    def screens():
+        """Each finished screen: from where the terminal was cleared to the list of keys."""
+        return re.findall(r"\033\[2J((?:(?!\033\[2J).)*?   q \w+)\n", watch.printed, re.S)
+
+    def height_of(screen):
+        return sum(max(1, -(-width_of(line) // 80)) for line in screen.splitlines())
+
+    # How many previews come first depends on what the guest has run before.
+    until(lambda: not all(re.search("This is a preview|这是预览", screen) for screen in screens()), 300)
+    for key in "nnnnnnl":
+        shown = len(screens())
         os.write(watch.terminal, key.encode())
-        until(lambda: len(re.findall(r"   q \w+\n", watch.printed)) == count, 300)
-        lines = watch.printed.split("\033[2J")[-1].splitlines()
-        assert 8 < sum(max(1, -(-width_of(line) // 80)) for line in lines) < 24
+        until(lambda count=shown: len(screens()) > count, 300)
+        assert height_of(screens()[-1]) > 8
+    assert max(map(height_of, screens())) < 24
