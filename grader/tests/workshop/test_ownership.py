@@ -6,6 +6,7 @@
 
 import html
 import re
+import shutil
 
 import pytest
 from course_files import LABS, ROOT
@@ -112,7 +113,7 @@ def test_a_mistake_first_fails_the_test_of_its_row(test, mistake, type_with):
     chinese = type_with(BOX | mistake, "next", "--lang", "zh")
     assert re.search(r"^FAIL (\S+)", report, re.M)[1] == test
     # Three things are not translated: a rule's source, the actual value in a check, and other programs' output.
-    assert not english_in(re.sub(r"(\bown\.\S+|  实际|    \|).*", "", chinese))
+    assert not english_in(re.sub(r"(\bown\.\S+|  实际|但它是|    \|).*", "", chinese))
 
 
 @pytest.mark.full
@@ -123,9 +124,9 @@ def test_the_hints_of_the_path_are_translated(grade, evening):
 
 
 @pytest.mark.full
-def test_the_finale_runs_on_the_guests_box_while_the_bonus_is_open(type_with):
+def test_the_finale_runs_on_the_guests_box_while_the_bonus_is_open(type_with, evening):
     assert "box.hpp" in type_with({}, "play", "01", "cats", "box-leak")
-    type_with({}, "next")
+    shutil.rmtree(evening / ".grader", ignore_errors=True)  # an earlier test may have seen the finale with this code
     assert re.findall(r"cats (box-\S+)", type_with(BOX, "next", status=0)) == [
         "box-leak", "box-double-free", "box-moved", "box-dangling"]
     for name, printed in (("box-leak", "Tom is destroyed"), ("box-moved", "assertion failed: a Box"),
