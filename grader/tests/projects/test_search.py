@@ -31,7 +31,9 @@ MISTAKES = {
     "a ballot, in a Fast Paxos": (PAXOS, {
         "seen_ = std::max(seen_, slots_[at].promised);": "",
         "slots_[at].promised = seen_;\n    save(at);\n    journal_.sync();": ""}),
-    "Figure 8": (RAFT, {"    propose({});": "    replicate();", "&& log_[index].term == term_": ""}),
+    # The last edit is harmless by itself. It lets a node catch up after it has committed an entry that was then lost.
+    "Figure 8": (RAFT, {"    propose({});": "    replicate();", "&& log_[index].term == term_": "",
+                        'pack("lacks", term_, commit_)': 'pack("lacks", term_, Number{0})'}),
 }
 
 
