@@ -198,7 +198,7 @@ def test_a_program_of_lab_04_fills_in_skipped_tasks(course, grade, tmp_path, pro
     file.write_text(script)
     done = grade("play", "04", program, file if program == "kv" else script, course=course)
     print(done.stdout)
-    assert "still to do: 4a, 4b, 4d" in done.stderr
-    assert answer in done.stdout and "still to do" not in done.stdout
+    assert "not done yet: 4a, 4b, 4d" in done.stderr
+    assert answer in done.stdout and "not done yet" not in done.stdout
     overlay = course / "build/plain/overlay/04-mvcc" / program / "patina/mvcc"
     assert "/labs/" in (overlay / "prewrite.hpp").read_text() and "/solutions/" in (overlay / "read.hpp").read_text()
