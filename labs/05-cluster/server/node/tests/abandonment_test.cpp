@@ -112,7 +112,12 @@ TEST_CASE("A command is not abandoned if it is only slow, waits briefly, or has 
     cluster.set_distance(40ms);
     std::string many;
     for (int i = 0; i < 30; ++i) many += "INCR a" + std::to_string(i) + "; GET k; ";
-    check(is_served("MULTI; " + many + "EXEC", 0s), "a slow transaction is served");
+    // A transaction fetches its keys in one batch, but each scan takes a round trip of its own.
+    std::string scans;
+    for (int i = 0; i < 30; ++i) scans += "RANGE s" + std::to_string(i) + " t; ";
+    const auto began = run.world().now();
+    check(is_served("MULTI; " + scans + many + "EXEC", 0s), "a slow transaction is served");
+    check(run.world().now() - began > 2s, "the transaction was slow");
     check(is_served(many + "PING", 0s), "a slow pipeline is served");
   });
 }
