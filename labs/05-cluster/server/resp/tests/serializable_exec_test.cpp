@@ -78,10 +78,9 @@ TEST_CASE("An EXEC that reads too much fails whole if it writes, and otherwise r
 
 TEST_CASE("An EXEC whose range keeps getting new keys gives up, and says why") {
   TwoClients world;
-  int added = 0;
   const auto add_keys = [&]() -> Task<void> {
-    for (;;)
-      co_await TwoClients::talk(world.second, "SET k" + std::to_string(99'999 - added++) + " 1");
+    for (int number = 99'999;; --number)
+      co_await TwoClients::talk(world.second, "SET k" + std::to_string(number) + " 1");
   };
   const Time began = world.time.now();
   Task<std::string> exec =
