@@ -11,16 +11,14 @@
 
 using namespace testkit;
 
-namespace {
-
 namespace rt = patina::rt;
 
-const Reach reach("2k MultiExecutor", {"wake", "release", "cancel", "join", "end"},
-                  {{"release", "idle"},
-                   {"release", "queued"},
-                   {"release", "ended"},
-                   {"cancel", "cancelled"},
-                   {"join", "cancelled"}});
+static const Reach reach("2k MultiExecutor", {"wake", "release", "cancel", "join", "end"},
+                         {{"release", "idle"},
+                          {"release", "queued"},
+                          {"release", "ended"},
+                          {"cancel", "cancelled"},
+                          {"join", "cancelled"}});
 
 // What the test knows about a task. Each poll of the task returns Pending, except the last one.
 struct Task {
@@ -197,8 +195,6 @@ class Program {
   std::deque<Task> tasks_;
   std::optional<patina::MultiExecutor> executor_;
 };
-
-}  // namespace
 
 TEST_CASE("2k.39 In any order of spawns, wakes and cancels, a free worker runs each task that can",
           "[2k.39]") {
