@@ -191,7 +191,7 @@ def test_a_handout_is_enough_on_bare_debian(course, teach, run, scratch):
     def learner(words, status=0):
         return debian.type(f"cd ~/handout && ./grade {words}", status=status, merged=True).stdout
 
-    assert "  0 of the " in learner("run 1a", status=1)
+    assert re.search(r"01 Ownership  0/\d+ points for 1a", learner("run 1a", status=1))
     solve(mine, "1a")
     assert re.search("1a.01 *PASS", learner("run 1a"))
     append(mine / "labs" / BOX, "// my own words")
