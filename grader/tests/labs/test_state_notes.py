@@ -20,7 +20,8 @@ GENERATED = re.compile(r"\b(check_sequences|check_cases|check_answers|check_work
                        r"|check_page_work|check_plan_pages|check_plan_functions|check_read_points"
                        r"|check_follower_reads)\b")
 # These tests need no notes. They call one function directly, with a few values that their checks and steps show.
-WITHOUT_NOTES = {"3b.75", "3b.76", "3d.55", "3f.37", "3f.38", "3f.43", "3i.30", "4g.27", "4g.31", "4j.09", "4j.10"}
+WITHOUT_NOTES = {"3b.75", "3b.76", "3d.55", "3f.37", "3f.38", "3f.43", "3g.37", "3i.30", "4g.27", "4g.31", "4j.09",
+                 "4j.10"}
 
 
 def body_of(test):
