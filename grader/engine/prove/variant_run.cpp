@@ -15,6 +15,13 @@ bool runs_in(const Test& test, Sanitize sanitize) {
          std::find(test.modes.begin(), test.modes.end(), to_string(sanitize)) != test.modes.end();
 }
 
+// The compiler may print pages about templates before its first error. They are left out.
+std::string first_errors_of(const std::string& output) {
+  constexpr std::size_t bytes_max = 2000;
+  const std::size_t error = output.find(": error: ");
+  return output.substr(error == std::string::npos ? 0 : output.rfind('\n', error) + 1, bytes_max);
+}
+
 }  // namespace
 
 std::vector<const Test*> tests_for(const Course& course, const std::string& task,
@@ -58,7 +65,7 @@ std::vector<TestResult> run_built(const Course& course, Sanitize sanitize, const
     } else {
       for (TestResult& result : own) {
         result.verdict = Verdict::build;
-        result.message = program.built.output.substr(0, 2000);
+        result.message = first_errors_of(program.built.output);
       }
     }
     results.insert(results.end(), own.begin(), own.end());

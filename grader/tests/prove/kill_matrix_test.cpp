@@ -6,6 +6,7 @@
 #include <grader/course/text.hpp>
 #include <grader/engine/prove/matrix.hpp>
 #include <grader/engine/prove/mutant_proof.hpp>
+#include <grader/engine/prove/variant_run.hpp>
 #include <grader/tests/support/course_fixture.hpp>
 
 #include <catch2/catch.hpp>
@@ -127,6 +128,21 @@ TEST_CASE("kill matrix: a renewal keeps the other files' results, and resumes af
   CHECK(measured.row_of(first)["none"].dump() == R"(["1a.01","1a.h01"])");
   CHECK(measured.row_of(first)["marks"].size() == 2);
   CHECK_FALSE(measured.row_of(first).contains("tests"));
+}
+
+// A row is refused if a BUILD shows no error, because then the compiler may have been killed.
+TEST_CASE("kill matrix: a BUILD shows the compiler's error, however much is printed before it") {
+  const MeasuredCourse measured;
+  const auto message_of = [&](const std::string& output) {
+    BuildResult built;
+    built.programs["1a.01"].output = output;
+    const std::vector<const Test*> tests{measured.course.test("1a.01")};
+    return run_built(measured.course, Sanitize::none, built, tests).at(0).message;
+  };
+  const std::string error = "box.hpp:3:1: error: incomplete type\n";
+  CHECK(message_of(error) == error);
+  CHECK(message_of(std::string(100'000, 'x') + "\n" + error) == error);
+  CHECK(message_of("g++: Killed\n") == "g++: Killed\n");
 }
 
 TEST_CASE("kill matrix: each of our mutants has a row") {
