@@ -7,6 +7,7 @@ each.
 
 import os
 import re
+import shutil
 
 import pytest
 from course_files import ROOT, copy_into, edit, write_script
@@ -67,6 +68,16 @@ def test_only_a_stage_that_reports_a_check_passes(course, type_line):
 def test_a_simulation_that_checks_only_rules_counts_as_a_check(course, type_line):
     edit(course / TABLE, "sh -c :", r"""sh -c "echo 'test cases: 1 | 1 passed'" """)
     assert re.search(r"silent \.* +Passed", type_line("./test --stage silent"))
+
+
+def test_a_stage_uses_the_conda_environment_but_asks_for_no_other(course, run):
+    conda = course / "build/.conda"
+    write_script(conda / "bin/g++", f'exec "{shutil.which("g++")}" "$@"')
+    write_script(conda / "bin/pytest", "")
+    (conda / ".complete").write_text(f"{conda}\n")
+    edit(course / TABLE, "sh -c :", 'echo "$CXX ${PATINA_INSTALL-unset}"')
+    run("./test", "--stage", "silent", cwd=course, env={"PATINA_INSTALL": "conda"})
+    assert (course / "build/stages/silent.log").read_text() == f"{conda}/bin/g++ unset\n"
 
 
 def test_a_tag_that_matches_no_test_fails(type_line):
