@@ -33,7 +33,7 @@ struct BuildClues {
 };
 
 struct BuildCause {
-  unsigned line = 0;
+  unsigned line = 0;  // 0 if the error keeps its place
   std::string advice;
 };
 
@@ -182,6 +182,28 @@ MaybeCause lost_declaration(const BuildClues& clues, const EditedFile& file) {
   return {};
 }
 
+// Can the loss of the starter's line `lost` cause this error in the lines that remain?
+bool can_cause(const std::string& lost, const BuildClues& clues) {
+  const std::string& error = clues.error.sentence;
+  if (mentions_word(error, "private")) return lost == "public:" || mentions_word(lost, "friend");
+  if (has(error, "override")) return lost.starts_with("virtual ");
+  static const Pattern unknown_name(
+      "not (been )?declared|undeclared|must be available|not name a type|unknown type|no member");
+  if (!unknown_name.occurs_in(error)) return false;
+  return lost.starts_with("namespace patina") ||
+         (!clues.names.empty() && mentions_word(lost, clues.names.front()));
+}
+
+// Unlike the other searches for a lost line, this one also explains an error in the file itself.
+MaybeCause lost_prerequisite(const BuildClues& clues, const EditedFile& file) {
+  if (!clues.is_elsewhere() && clues.error.file != file.path) return {};
+  for (const LostLine& lost : lost_lines(clues.course, file))
+    if (can_cause(squeezed(lost.text), clues))
+      return BuildCause{clues.is_elsewhere() ? lost.line : 0,
+                        say("cause.lost", squeezed(lost.text))};
+  return {};
+}
+
 MaybeCause any_lost_line(const BuildClues& clues, const EditedFile& file) {
   if (!clues.is_elsewhere()) return {};
   const std::vector<LostLine> lost = lost_lines(clues.course, file);
@@ -202,13 +224,14 @@ MaybeCause quoted_declaration(const BuildClues& clues, const EditedFile& file) {
 
 void move_to_cause(const Course& course, const std::string& file, const BuildCause& cause,
                    CompilerError& error) {
+  error.advice = cause.advice;
+  if (cause.line == 0) return;
   const std::vector<std::string> lines = lines_of(read_text(course.root / file));
   std::string excerpt = fmt::format("{}:{}\n", file, cause.line);
   if (cause.line <= lines.size())
     excerpt += fmt::format("{:>5} | {}\n", cause.line, lines[cause.line - 1]);
   if (!has(error.sentence, "multiple definition of")) excerpt += error.excerpt;
   error.excerpt = excerpt;
-  error.advice = cause.advice;
   error.file = file;
   error.line = cause.line;
   error.column = 0;
@@ -229,8 +252,9 @@ void trace_to_learner(const Course& course, const Task& task, const std::string&
   }
   const BuildClues clues{course, output, error, names_quoted_in(error.sentence)};
   // The checks are ordered from the most reliable to the least.
-  for (const auto find : {stray_main, nested_include, linked_symbol, unfinished_end, leaking_macro,
-                          noted_by_compiler, lost_declaration, any_lost_line, quoted_declaration})
+  for (const auto find :
+       {stray_main, nested_include, linked_symbol, unfinished_end, leaking_macro, lost_prerequisite,
+        noted_by_compiler, lost_declaration, any_lost_line, quoted_declaration})
     for (const EditedFile& file : files)
       if (const MaybeCause cause = find(clues, file))
         return move_to_cause(course, file.path, *cause, error);

@@ -7,6 +7,7 @@
 // build's `output`. The function changes the error's location to the learner's line, and adds a
 // suggested fix. The error's excerpt then shows that line, followed by the compiler's own excerpt.
 // If no line is found, the error keeps its location, and the suggestion names the task's file.
+// An error in a learner's file keeps its location too, if a deleted line of that file explains it.
 //
 // Invariant: a mistake is blamed only if it can cause this kind of error. For example, a harmless
 // #include inside a namespace is not blamed for an unrelated error.

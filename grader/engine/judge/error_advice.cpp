@@ -90,7 +90,8 @@ std::string coroutine_advice(const Course& course, const CompilerError& error) {
 // is not included at this point.
 std::string given_function_advice(const Course& course, const CompilerError& error,
                                   const std::string& sentence) {
-  static const Pattern undeclared(R"('(\w+)' was not declared|undeclared identifier '(\w+)')");
+  static const Pattern undeclared(
+      R"('(\w+)' (?:was not declared|must be available)|undeclared identifier '(\w+)')");
   static const Pattern source(R"((labs/[^/]+)/src/(.*))");
   const auto found = undeclared.find(sentence);
   const auto place = source.match(error.file);

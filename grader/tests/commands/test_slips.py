@@ -44,10 +44,15 @@ def test_a_build_error_names_the_learners_line(course, grade, pattern, replaceme
     assert advice in printed and re.search(rf"where +\S+{place}\n", printed)
 
 
+def test_a_template_that_lacks_a_given_function_is_told_its_header(course, grade):
+    slip(course, "1a", "box.hpp", r"#include <patina/base/assert.hpp>", "")
+    assert re.search(r"(?s)What to do.*patina/base/assert.hpp", grade("run", "1a.01", course=course, status=3).stdout)
+
+
 def test_a_warning_is_shown_also_from_the_cache(course, report, grade, need):
     place = slip(course, "1a", "box.hpp", MAKE, r"bool found = false; if (found = true) throw 1; \g<0>")
     for _ in range(2):
-        assert re.search(rf"{place}:\d+: warning: ", report("1a.01"))
+        assert re.search(rf"{place}:\d+: warning: .*(write ==|assignment as a condition)", report("1a.01"))
     need("clang-tidy-16", "clang-tidy")
     assert place in grade("lint", "01", course=course, status=1).stdout
 

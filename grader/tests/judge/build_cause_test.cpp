@@ -112,6 +112,46 @@ TEST_CASE("An error of the compiler or the linker names the line of the learner'
   }
 }
 
+TEST_CASE("A deleted line of the starter is named if it can cause the error, and only then") {
+  const std::string given = R"(#pragma once
+#include <string>
+namespace patina {
+inline int helper() { return 1; }
+}
+namespace patina::inner {
+struct Base {
+  virtual ~Base() = default;
+  int weak = 1;
+};
+struct Block : Base {
+  ~Block() override = default;
+};
+class Secret {
+  friend struct Reader;
+  int value = helper();
+ public:
+  static int make() { return Block().weak; }
+};
+struct Reader {
+  int read(Secret secret) { return secret.value; }
+};
+}
+)";
+  const auto message_for = [&](const std::string& right, const std::string& wrong) {
+    const SlippedCourse slipped("// end", "");
+    slipped.folder.write("solutions/01-ownership/src/box.hpp", slipped_starter + given);
+    std::string text = given;
+    slipped.folder.write(slipped_file,
+                         slipped_starter + text.replace(text.find(right), right.size(), wrong));
+    return slipped.build("int made = patina::inner::Secret::make();\n").message;
+  };
+  for (const std::string line : {"virtual ~Base() = default;", "int weak = 1;",
+                                 "public:", "friend struct Reader;", "namespace patina::inner {"})
+    CHECK_THAT(message_for(line, ""), Catch::EndsWith("no longer has: " + line));
+  const std::string typo = message_for("#include <string>", "int typo = hepler();");
+  CHECK_THAT(typo, Catch::Contains("spelling") && !Catch::Contains("no longer has"));
+}
+
 TEST_CASE("A built-in type that an error quotes is not taken for a learner's declaration") {
   const TestResult result = SlippedCourse("// end", "").build("void f() { if (void()) {} }\n");
   INFO(result.message);
