@@ -182,6 +182,17 @@ std::string detail_block(const Teller& teller, const TestResult& test) {
                 test.verdict == Verdict::wrong);
 }
 
+std::string warnings_block(const Teller& teller, const TestResult& test) {
+  // For `if (x = y)`, GCC suggests more parentheses, which would silence it and keep the bug.
+  constexpr std::string_view misleading = "suggest parentheses around assignment";
+  std::string warnings;
+  for (const std::string& line : lines_of(test.warnings)) {
+    const std::size_t at = line.find(misleading);
+    warnings += line.substr(0, at) + (at == std::string::npos ? "" : say("report.assigns")) + "\n";
+  }
+  return quoted(teller, say("report.warnings"), warnings, output_head_lines, output_tail_lines);
+}
+
 std::string failure_story(const Teller& teller, const TestResult& test) {
   std::string text = fmt::format("{} {} {}  ", mark(teller, test.verdict),
                                  teller.paint.strong(test.id), to_string(test.verdict));
@@ -199,8 +210,7 @@ std::string failure_story(const Teller& teller, const TestResult& test) {
   const std::string life = life_block(teller, test);
   const std::vector<ScreenPart> facts = failure_facts(teller, test);
   const std::string detail = detail_block(teller, test);
-  const std::string warnings =
-      quoted(teller, say("report.warnings"), test.warnings, output_head_lines, output_tail_lines);
+  const std::string warnings = warnings_block(teller, test);
   const std::string printed =
       quoted(teller, say("report.printed"), test.output, output_head_lines, output_tail_lines);
   if (teller.options.rows == 0) {

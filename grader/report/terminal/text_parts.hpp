@@ -59,5 +59,6 @@ std::string headline(const Teller& teller, const TestResult& test);
 std::string steps_block(const Teller& teller, const TestResult& test);
 std::string life_block(const Teller& teller, const TestResult& test);
 std::string detail_block(const Teller& teller, const TestResult& test);  // stacks, or the compiler
+std::string warnings_block(const Teller& teller, const TestResult& test);
 
 }  // namespace grader

@@ -53,6 +53,8 @@ std::string undefined_report(const RunResult& found, bool has_passed, const Cour
   const std::string cause = teller.paint.bad(title) + "\n" +
                             indented_paragraph(teller, test.message) + blamed_code(teller, failure);
   const std::string detail = detail_block(teller, test);
+  // The report of `run` has shown the warnings above, but in `watch` this text replaces the report.
+  const std::string warnings = options.rows > 0 ? warnings_block(teller, test) : "";
   const std::string advice =
       indented_paragraph(teller, say(has_passed ? "recheck.passed" : "recheck.failed", test.id,
                                      commands_for(teller, test).front().command));
@@ -60,8 +62,11 @@ std::string undefined_report(const RunResult& found, bool has_passed, const Cour
   const std::size_t rows = options.rows > 0 ? static_cast<std::size_t>(options.rows) : rows_max;
   if (options.rows == 0 && (options.is_plain || rows_of(whole, teller.columns) <= rows))
     return without_workflow_commands(whole);
-  return without_workflow_commands(fit_screen(
-      {{cause, 0, 6}, {detail, 2, 3, Keeps::first_entries}, {advice, 1, 4}}, rows, teller.columns));
+  const std::vector<ScreenPart> parts = {{cause, 0, 6},
+                                         {warnings, 2, 3, Keeps::first_entries},
+                                         {detail, 3, 3, Keeps::first_entries},
+                                         {advice, 1, 4}};
+  return without_workflow_commands(fit_screen(parts, rows, teller.columns));
 }
 
 std::string sanitized_command(const RunResult& run, const std::string& id, const Course& course,

@@ -59,11 +59,11 @@ def test_run_finds_the_memory_error_behind_a_crash(course, grade, rechecks):
 
 @full
 def test_watch_finds_the_memory_error_behind_a_crash(course, rechecks):
-    code = "int* volatile gone = new int; delete gone; *gone = 1;"
+    code = "int* volatile gone = new int; delete gone; if (*gone = 1)"
     place = slip(course, "1a", "box.hpp", MAKE, rf"{code} __builtin_trap(); \g<0>")
     with Watching(course, "1a.01") as watch:
         assert watch.whole_screen().startswith("FAIL 1a.01 CRASH")
-        assert re.match(rf"(?s)Undefined behaviour at \S+{place}\n.*freed", watch.screen())
+        assert re.match(rf"(?s)Undefined behaviour at \S+{place}\n.*freed.*The compiler warns", watch.screen())
     assert verdicts_recorded(course) == {"CRASH"}
 
 
