@@ -43,7 +43,7 @@ def test_a_test_gets_three_hints_about_its_own_step(hint, grade, course):
 
 def test_a_task_gets_the_hints_of_its_first_open_test(hint):
     hints = "".join(hint("2b") for _ in range(3))
-    assert "about 2b.01" in hints and "locked-with-sleepers" in hints and "Condvar" not in hints
+    assert "includes test 2b.01" in hints and "locked-with-sleepers" in hints and "Condvar" not in hints
 
 
 def test_a_hidden_test_that_a_handout_lacks_is_not_the_open_test(hint, course):
@@ -52,7 +52,7 @@ def test_a_hidden_test_that_a_handout_lacks_is_not_the_open_test(hint, course):
     hint("2b", "--seen")
     with closing(sqlite3.connect(course / ".grader/progress.sqlite3")) as database, database:
         database.executemany("INSERT INTO tests VALUES(?, 'PASS', 'PASS', 1, 0)", passed)
-    assert "about 2b.h" in hint("2b")
+    assert "includes test 2b.h" in hint("2b")
     (course / "grader/hidden").rename(course / ".grader/hidden")
     try:
         assert "2b.h" not in hint("2b")

@@ -79,7 +79,7 @@ def test_the_room_translates_its_pages_and_a_guest_its_refusals(lab, request):
 
 
 def test_a_hint_for_a_test_begins_with_its_rule(grade):
-    assert re.match(r"(?s)4c.01 checks the rule mvcc\..*hints are about 4c.01", grade("hint", "4c.01", "--seen").stdout)
+    assert re.match(r"(?s)4c.01 checks the rule mvcc\..*includes test 4c.01", grade("hint", "4c.01", "--seen").stdout)
 
 
 def test_a_project_is_called_one(grade):
