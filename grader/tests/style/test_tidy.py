@@ -3,8 +3,8 @@
 
 """clang-tidy on the C++ files that are not exempt. PATINA_TIDY=FOLDER checks just what lies below that folder.
 
-CI checks the folders whose code differs from the last release, uncommitted edits included. Without git's history, and
-in ./test --release, all folders are checked.
+CI checks the folders whose code differs from CLEAN_COMMIT, uncommitted edits included. Without git's history, and in
+./test --release, all folders are checked.
 
 The files of a folder are joined into one translation unit, since nearly all the time is spent on headers. A unit is
 skipped if the tool, its options and every file that it read are the same as when it last passed, in any clone.
@@ -22,9 +22,11 @@ from pathlib import Path
 import pytest
 from course_files import ROOT, edit
 from own_files import NEW_CPP
-from releases import LATEST, RELEASES
 from sampling import git_lines
 
+# A commit of main at which all folders have passed. Each folder that has changed since then costs CI 10 to 25 seconds.
+# When the stage tidy gets slow, run ./test --stage tidy-release on main, and put that commit here.
+CLEAN_COMMIT = "05c9d668"
 WORK = ROOT / "build/tidy"
 RECORDS = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "patina/tidy"
 PINS = "grader/tests/linters.txt"
@@ -105,26 +107,26 @@ def pinned_version(pins):
     return re.findall(r"(?m)^clang-tidy +(\S+)", pins)
 
 
-def folders_changed_since(release, course=ROOT):
-    """Returns None if all folders need a check: the release is not in the history, or the checks themselves have
+def folders_changed_since(commit, course=ROOT):
+    """Returns None if all folders need a check: the commit is not in the history, or the checks themselves have
     changed.
     """
-    if not git_lines("cat-file", "-t", release, course=course):
+    if not git_lines("cat-file", "-t", commit, course=course):
         return None
-    listed = git_lines("diff", "--name-only", "--no-renames", "--relative", release, course=course)
+    listed = git_lines("diff", "--name-only", "--no-renames", "--relative", commit, course=course)
     listed += git_lines("ls-files", "--others", "--exclude-standard", course=course)
 
-    def released(file):
-        return "\n".join(git_lines("show", f"{release}:./{file}", course=course))
+    def as_it_was(file):
+        return "\n".join(git_lines("show", f"{commit}:./{file}", course=course))
 
     if ".clang-tidy" in listed:
         return None
-    if PINS in listed and pinned_version(released(PINS)) != pinned_version((course / PINS).read_text()):
+    if PINS in listed and pinned_version(as_it_was(PINS)) != pinned_version((course / PINS).read_text()):
         return None
     sources = [file for file in listed if re.search(r"\.[ch]pp$", file) and (course / file).exists()]
-    changed = {file for file in sources if code_of(released(file)) != code_of((course / file).read_text())}
+    changed = {file for file in sources if code_of(as_it_was(file)) != code_of((course / file).read_text())}
     if EXEMPT_LIST in listed:
-        changed |= set(released(EXEMPT_LIST).split()) - set((course / EXEMPT_LIST).read_text().split())
+        changed |= set(as_it_was(EXEMPT_LIST).split()) - set((course / EXEMPT_LIST).read_text().split())
     return {Path(file).parent for file in changed}
 
 
@@ -169,7 +171,7 @@ def test_clang_tidy(run, linter, record_property, pytestconfig, extent):
             folders.setdefault(file.parent, []).append(file)
     assert folders
     if extent == "changed" and "PATINA_TIDY" not in os.environ:
-        changed = folders_changed_since(RELEASES[LATEST])
+        changed = folders_changed_since(CLEAN_COMMIT)
         folders = {folder: files for folder, files in folders.items() if changed is None or folder in changed}
     findings = ""
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
