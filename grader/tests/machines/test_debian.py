@@ -12,6 +12,7 @@ from course_files import LABS
 from sampling import pick
 
 IN_COURSE = "cd /course && PATINA_INSTALL=conda"  # the variable accepts the offer of an environment
+ONE_PER_LAB = [pick(1, (task["id"] for task in lab["tasks"] if task["kind"] == "core"))[0] for lab in LABS.values()]
 
 
 @pytest.fixture(scope="module")
@@ -35,7 +36,7 @@ def test_on_trixie_root_types_the_readme(trixie, command):
     assert re.findall(r".*warning:.*", (trixie.folder / "course/build/grader.log").read_text()) == []
 
 
-@pytest.mark.parametrize("task", [pick(1, (task["id"] for task in lab["tasks"] if task["kind"] == "core"))[0]
-                                  for lab in LABS.values()])
+@pytest.mark.parametrize("task", [pytest.param(task, marks=() if task in pick(1, ONE_PER_LAB) else pytest.mark.full)
+                                  for task in ONE_PER_LAB])
 def test_on_trixie_the_reference_passes(trixie, task):
     assert re.search(rf"ok +{task} ", trixie.type(f"{IN_COURSE} ./grade run {task} --tree solutions").stdout)
