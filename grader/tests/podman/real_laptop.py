@@ -19,7 +19,7 @@ from pathlib import Path
 
 import pytest
 from course_files import ROOT, edit
-from releases import LATEST, RELEASES
+from sampling import CHECKED_COMMIT
 from watching import PATIENCE_S
 
 MAC = ROOT / "grader/tests/podman/mac.sh"
@@ -31,13 +31,13 @@ CONTAINER_FILES = ["grade", "Containerfile", "grader/cmake/container*", "grader/
 COURSE_FOLDERS = (".ci", ".devcontainer", ".github", ".vscode", "docs", "grader", "labs", "solutions")
 
 
-def has_changed_since_release():
-    compare = ["git", "diff", "--quiet", RELEASES[LATEST], "--", *CONTAINER_FILES]
+def has_changed():
+    compare = ["git", "diff", "--quiet", CHECKED_COMMIT, "--", *CONTAINER_FILES]
     return not shutil.which("git") or subprocess.run(compare, cwd=ROOT, capture_output=True).returncode != 0
 
 
-# CI runs a test with this mark only while the container's files differ from the last release.
-in_ci_after_a_change = [] if has_changed_since_release() else [pytest.mark.full]
+# CI runs a test with this mark only while the container's files differ from CHECKED_COMMIT.
+in_ci_after_a_change = [] if has_changed() else [pytest.mark.full]
 
 
 class Terminal:

@@ -3,7 +3,7 @@
 
 """clang-tidy on the C++ files that are not exempt. PATINA_TIDY=FOLDER checks just what lies below that folder.
 
-CI checks the folders whose code differs from CLEAN_COMMIT, uncommitted edits included. Without git's history, and in
+CI checks the folders whose code differs from CHECKED_COMMIT, uncommitted edits included. Without git's history, and in
 ./test --release, all folders are checked.
 
 The files of a folder are joined into one translation unit, since nearly all the time is spent on headers. A unit is
@@ -22,11 +22,8 @@ from pathlib import Path
 import pytest
 from course_files import ROOT, edit
 from own_files import NEW_CPP
-from sampling import git_lines
+from sampling import CHECKED_COMMIT, git_lines
 
-# A commit of main at which all folders have passed. Each folder that has changed since then costs CI 10 to 25 seconds.
-# When the stage tidy gets slow, run ./test --stage tidy-release on main, and put that commit here.
-CLEAN_COMMIT = "05c9d668"
 WORK = ROOT / "build/tidy"
 RECORDS = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "patina/tidy"
 PINS = "grader/tests/linters.txt"
@@ -171,7 +168,7 @@ def test_clang_tidy(run, linter, record_property, pytestconfig, extent):
             folders.setdefault(file.parent, []).append(file)
     assert folders
     if extent == "changed" and "PATINA_TIDY" not in os.environ:
-        changed = folders_changed_since(CLEAN_COMMIT)
+        changed = folders_changed_since(CHECKED_COMMIT)
         folders = {folder: files for folder, files in folders.items() if changed is None or folder in changed}
     findings = ""
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:

@@ -1,13 +1,19 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright The Patina Authors
 
-"""Random samples that are seeded by the commit's hash: each commit tests another sample, the same on every machine."""
+"""How CI chooses what to test: what has changed, and random samples. The commit's hash seeds the samples, so each
+commit tests another one, the same on every machine.
+"""
 
 import hashlib
 import shutil
 import subprocess
 
 from course_files import ROOT
+
+# In CI, the stages tidy and podman check only what differs from this commit of main, so they get slower as it gets
+# older. To move it, run the stages tidy-release and podman on main, and put that commit here if both pass.
+CHECKED_COMMIT = "05c9d668"
 
 
 def git_lines(*words, course=ROOT):
