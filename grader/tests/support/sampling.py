@@ -13,7 +13,7 @@ from course_files import ROOT
 
 # In CI, the stages tidy and podman check only what differs from this commit of main, so they get slower as it gets
 # older. To move it, run the stages tidy-release and podman on main, and put that commit here if both pass.
-CHECKED_COMMIT = "05c9d668"
+CHECKED_COMMIT = "95c44f65"
 
 
 def git_lines(*words, course=ROOT):
