@@ -7,6 +7,7 @@ import re
 
 import pytest
 import readme
+from bare_root import AUTHORITIES
 from image import DEV_CONTAINER, Image
 
 
@@ -39,7 +40,9 @@ def test_a_user_types_the_readme(dev_container, command):
 
 
 def test_no_linter_is_skipped(with_linters, record_property):
-    printed = with_linters.type("sh grader/tests/pytest.sh style/test_linters.py style/test_scripts.py").stdout
+    """The image trusts this machine's proxy, if it has one. Node.js has its own CA certificates, and must be told."""
+    printed = with_linters.type(f"NODE_EXTRA_CA_CERTS=/{AUTHORITIES} "
+                                "sh grader/tests/pytest.sh style/test_linters.py style/test_scripts.py").stdout
     assert "skipped" not in printed, printed
     versions = re.findall(r"(?m)^ok .*\[(.*)\]; version: (.*)", printed)
     assert len(versions) == 5 and all(f"::test_{name};" in printed for name in ("eslint", "tsc")), printed
