@@ -45,14 +45,16 @@ void check_result() {
   CHECK(good.emplace(3).number == 3);
 }
 
-struct Key {  // trivially copyable, but without a default constructor
+}  // namespace
+
+// Trivially copyable, but without a default constructor. In an anonymous namespace, clang would
+// warn that the friend which declares it Send is never emitted.
+struct Key {
   explicit Key(int own) : number(own) {}
   auto operator<=>(const Key&) const = default;
   int number;
   PATINA_DERIVE_SEND(Key, number);
 };
-
-}  // namespace
 
 TEST_CASE("The types of lab 01 hold a value that overloads operator&") {
   const patina::RefCell<Value> cell(Value(7));
