@@ -116,6 +116,7 @@ def build(task: str, of_task: list[Weakening]) -> Path:
         flags = [f"-I{ROOT / path}" for path in INCLUDES] + re.findall(r"^compile (.*)", recipe, re.M)
         if any("runner_catch2_v3" in word for word in link):
             flags.append(f"-I{ROOT}/grader/testkit/catch2_v3")
+        flags.append("-D_GLIBCXX_NO_ASSERTIONS")  # as when a learner's code is judged (decision 0065)
         command = [compiler, "-std=c++20", "-DPATINA_EXPLORE", "-I.", *flags, "tests.cpp", *link, "-o", "linked"]
         subprocess.run(command, cwd=folder, check=True)
         (folder / "linked").rename(folder / "tests")

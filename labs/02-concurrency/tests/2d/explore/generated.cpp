@@ -92,7 +92,9 @@ struct Node {
 struct Forest {
   std::optional<patina::Pool> second;
   std::optional<patina::Pool> first;
-  patina::Pool* first_pool = nullptr;  // stays valid while `first` is being destroyed
+  // Jobs use these pointers, because an optional is already empty while its pool is destroyed.
+  patina::Pool* first_pool = nullptr;
+  patina::Pool* second_pool = nullptr;
   std::array<std::optional<Node>, 16> nodes;
   std::size_t count = 0;
   int running = 0;
@@ -151,7 +153,7 @@ class NodeRun {
 
   patina::Pool& draw_pool() {
     const bool is_second = node_.pool != nullptr && dice_.one_in(3);
-    if (is_second) return *forest->second;
+    if (is_second) return *forest->second_pool;
     return node_.pool != nullptr ? *node_.pool : *forest->first_pool;
   }
 
@@ -264,7 +266,7 @@ static std::size_t run_node(std::size_t index) {
 static void play_tree(Dice dice, std::size_t length) {
   Forest trees;
   forest = &trees;
-  trees.second.emplace(1);
+  trees.second_pool = &trees.second.emplace(1);
   trees.first_pool = &trees.first.emplace(1 + dice.below(3));
   step(numbered("make a pool of 1, and a pool of ", trees.first->size()));
   if (dice.one_in(2)) explore::await_sleep_of_others();
