@@ -150,4 +150,12 @@ std::optional<NodeError> restore_replicas(const StoreContext& context, const sto
   return std::nullopt;
 }
 
+void drop_frames(Transport& transport) {
+  struct Nobody final : Transport::Receiver {
+    void receive(NodeId /*from*/, std::string /*frame*/) override {}
+  };
+  static Nobody nobody;
+  transport.deliver_to(nobody);
+}
+
 }  // namespace patina::cluster

@@ -10,6 +10,8 @@
 //                                           group that has no metadata record ("note") in SQLite
 //                                           (log_compactor.hpp) stays in `recovered`: a split has
 //                                           created it since the last flush
+//   drop_frames(transport)                  if that fails: the transport stops delivering to the
+//                                           node, which is about to be destroyed
 //
 // The placement driver needs no note, because its snapshot in the log holds its whole state.
 // Invariants: no region starts with rows that are older than its log's first entry.
@@ -17,6 +19,7 @@
 #pragma once
 
 #include <patina/cluster/recovery.hpp>
+#include <patina/cluster/transport.hpp>
 #include <server/common/node_error.hpp>
 #include <server/pd/map_server.hpp>
 #include <server/raftstore/replica_set.hpp>
@@ -45,5 +48,6 @@ raft::Config first_raft_config(NodeConfig config, const std::vector<NodeId>& fou
                                                         Recovery::Groups& recovered,
                                                         MapServer& map_server,
                                                         ReplicaSet& replicas);
+void drop_frames(Transport& transport);
 
 }  // namespace patina::cluster

@@ -235,7 +235,10 @@ Node::Started Node::start(NodeConfig config, Surroundings surroundings, Executor
   if (parts->roster.has_joined())
     error = restore_replicas(parts->context, folder->notes, folder->recovered, parts->map_server,
                              parts->replicas);
-  if (error) return unexpected(plan_repair(std::move(*error), is_repairable, surroundings.files));
+  if (error) {
+    drop_frames(surroundings.transport);
+    return unexpected(plan_repair(std::move(*error), is_repairable, surroundings.files));
+  }
   parts->splitter.keep_recovered(std::move(folder->recovered));
   parts->compactor.start();
   parts->run();

@@ -8,6 +8,7 @@
 #include <testkit/check.hpp>
 
 #include <string>
+#include <vector>
 
 using namespace testkit::cluster;
 using sim::simulate;
@@ -36,5 +37,48 @@ TEST_CASE("A node does not start with fewer or more nodes than its data knows") 
                    "it does not start, and names the nodes");
     testkit::check(!start_again(4).empty(), "nor with one more");
     testkit::check(start_again(3).empty(), "with the same nodes as before it starts");
+  });
+}
+
+namespace {
+
+struct NotingTransport final : patina::cluster::Transport {
+  void send(NodeId /*to*/, std::string /*frame*/) override {}
+  void deliver_to(Receiver& receiver) override { receivers.push_back(&receiver); }
+  std::vector<Receiver*> receivers;
+};
+
+void damage_a_note(patina::cluster::Surroundings& around) {
+  patina::storage::SqliteVfs vfs(around.files, {around.id.value(), {}});
+  patina::storage::SqliteOptions options;
+  options.vfs = &vfs;
+  const auto rows = patina::storage::SqliteEngine::open("rows.db", options);
+  testkit::check(rows.value()->write({}, {{"left/9", "?"}}).has_value(), "the note is written");
+}
+
+}  // namespace
+
+TEST_CASE("After a start that fails, the transport does not deliver to the destroyed node") {
+  simulate([](sim::Run& run) {
+    bool is_damaged = false;
+    NotingTransport transport;
+    testkit::cluster::Nodes<Member> nodes(run.world(), [&](auto& around, auto& executor) {
+      if (!is_damaged) return members(1)(around, executor);
+      damage_a_note(around);
+      patina::cluster::Surroundings noting{around.id,        around.driver, around.clock,
+                                           transport,        around.files,  around.offload,
+                                           around.background};
+      return members(1)(noting, executor);
+    });
+    const NodeId one = nodes.add();
+    run.world().run_for(1s);
+    step("the node restarts with a damaged note, which it reads after it has made its parts");
+    is_damaged = true;
+    run.world().crash(actor(one));
+    run.world().restart(actor(one));
+    run.world().run_for(1s);
+    CHECK(nodes.find(one)->why == "the note of a region that has left is damaged");
+    REQUIRE(transport.receivers.size() == 2);
+    CHECK(transport.receivers.back() != transport.receivers.front());
   });
 }
