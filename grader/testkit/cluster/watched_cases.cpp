@@ -212,10 +212,11 @@ HistogramCase draw_histogram_case(Random& random, std::uint64_t size) {
   const std::uint64_t weight = size >= 6 && random.chance(1, 3) ? (1ULL << 32) + 1 : 1;
   std::vector<std::pair<LabelMap, Events>> after;
   Events all_new{};
+  bool has_second_port = false;  // A scrape has only one series with the same labels.
   for (const char* const kind : {"DEL", "GET", "SET"}) {
     // Sometimes two series differ only in `port`, a label that sorts after the bucket label `le`.
     LabelMap labels{{"kind", kind}, {"port", "6379"}};
-    if (after.size() == 1 && random.chance(1, 3))
+    if (after.size() == 1 && random.chance(1, 3) && !std::exchange(has_second_port, true))
       labels = {{"kind", after[0].first.at("kind")}, {"port", "6380"}};
     Events events = draw_events(random, random.below(3 + 3 * size), weight), shown = events;
     if (random.chance(1, 2)) {
